@@ -88,7 +88,7 @@ final class GatewayAgent implements AutoCloseable {
         this.config = config;
         this.ready = ready;
         exchange = new ExchangeView(
-            config.symbols, partition, new SymbolStyle(config.hasPairNames, config.hasAuctionStatuses));
+            config.symbols, partition, new SymbolStyle(config.hasPairNames, config.hasAuctionStatuses), config.group);
         capacity = new CapacityWatch(text -> config.messages.accept(text));
     }
 

@@ -13,6 +13,7 @@ import io.everbook.gateway.fix.ResetSchedule;
 import io.everbook.gateway.json.JsonSettings;
 import io.everbook.gateway.keys.HmacSecrets;
 import io.everbook.gateway.proxy.Cors;
+import io.everbook.gateway.state.ParticipantGroup;
 import io.everbook.gateway.state.SymbolName;
 import io.everbook.logging.Log;
 import io.everbook.site.access.Proofs;
@@ -43,6 +44,7 @@ public final class GatewayConfig {
     final Map<String, Integer> sessionNames = new TreeMap<>();
     final Map<String, Integer> dropCopyNames = new TreeMap<>();
     HmacSecrets secrets = HmacSecrets.NONE;
+    ParticipantGroup group = ParticipantGroup.ALL;
     AdminSettings admin;
     Path directory;
     InetSocketAddress fix;
@@ -96,6 +98,18 @@ public final class GatewayConfig {
      */
     public GatewayConfig directory(final Path directory) {
         this.directory = directory;
+        return this;
+    }
+
+    /**
+     * Restricts the gateway to a group of participants. It then keeps no orders, client order ids or FIX messages for
+     * the others, and refuses their logons. Public market data stays complete. By default it serves everybody.
+     *
+     * @param ranges participant ids and ranges of them, such as {@code 7,100-199,5000-}.
+     * @return this configuration.
+     */
+    public GatewayConfig participants(final String ranges) {
+        group = ParticipantGroup.parse(ranges);
         return this;
     }
 

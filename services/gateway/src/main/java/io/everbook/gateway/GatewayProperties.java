@@ -42,6 +42,9 @@ public final class GatewayProperties {
         "A dedicated directory on a persistent disk, for checkpoints, stored FIX messages and the media driver.")
         .required();
     private static final UpstreamKeys UPSTREAM = new UpstreamKeys(KEYS, "gateway");
+    private static final ConfigKey<String> PARTICIPANTS = KEYS.add("gateway.participants", TEXT,
+        "The [group of participants](../operate/gateways.md#groups) to serve, such as `7,100-199,5000-`.")
+        .whenAbsent("All");
     private static final ConfigKey<Integer> CONNECTIONS = KEYS.add("gateway.maxConnections", INTEGER,
         "The maximum number of connections; further ones [can only"
             + " cancel](../operate/load-balancer.md#connection-limits).").byDefault(DEFAULTS.maxConnections);
@@ -167,6 +170,7 @@ public final class GatewayProperties {
             .spoolMb(values.get(SPOOL_MB))
             .jsonLimits(values.get(WEIGHT), values.get(ORDERS));
         UPSTREAM.symbols(values).forEach(config::symbol);
+        values.find(PARTICIPANTS).ifPresent(config::participants);
         values.find(MASTER_KEYS).ifPresent(config::hmacMasterKeys);
         values.find(FIX).ifPresent(config::fix);
         values.find(RESET_TIME).ifPresent(config::fixResetTime);

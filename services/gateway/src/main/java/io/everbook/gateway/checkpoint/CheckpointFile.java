@@ -7,6 +7,7 @@ import io.everbook.engine.FrozenState;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.files.AtomicFiles;
 import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.ParticipantGroup;
 import io.everbook.gateway.state.StatePart;
 import io.everbook.gateway.state.Symbol;
 
@@ -44,6 +45,19 @@ record CheckpointFile(Path path, Header header) {
 
     /** Identifies the record up to which the checkpoint reaches, and the engine settings that produced it. */
     record Header(int format, long sequence, long chain, String settings) {
+        private static final String GROUP = "gateway.participants=";
+
+        /** A group is part of the settings, so that a release without groups skips the checkpoint. */
+        static String settings(final EngineConfig engine, final ParticipantGroup group) {
+            return engine.canonical() + (group.isAll() ? "" : GROUP + group);
+        }
+
+        /** Whether the checkpoint has all the state of a gateway with these settings. */
+        boolean suits(final EngineConfig engine, final ParticipantGroup group) {
+            final String[] parts = String.valueOf(settings).split(GROUP, 2);
+            return engine.canonical().equals(parts[0])
+                && (parts.length == 1 || ParticipantGroup.parse(parts[1]).covers(group));
+        }
     }
 
     /** The parts by name, and the engine if it was requested. */

@@ -66,8 +66,8 @@ public final class CheckpointWriter implements AutoCloseable {
         }
         takenSequence = exchange.sequence();
         final long startNs = takenNs;
-        final CheckpointFile.Header header = new CheckpointFile.Header(
-            CheckpointFile.FORMAT, takenSequence, exchange.chain(), recovery.engineConfig().canonical());
+        final CheckpointFile.Header header = new CheckpointFile.Header(CheckpointFile.FORMAT, takenSequence,
+            exchange.chain(), CheckpointFile.Header.settings(recovery.engineConfig(), exchange.group()));
         final Map<String, Supplier<?>> captured = new LinkedHashMap<>();
         exchange.parts().forEach(part -> captured.put(part.name(), part.capture().get()));
         final List<Path> outdated = recovery.takeRejected();

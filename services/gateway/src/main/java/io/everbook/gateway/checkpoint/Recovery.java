@@ -111,7 +111,7 @@ public final class Recovery {
     }
 
     private CheckpointFile.Content read(final CheckpointFile file, final boolean fits, final EngineConfig config) {
-        final boolean isUsable = fits && config.canonical().equals(file.header().settings());
+        final boolean isUsable = fits && file.header().suits(config, exchange.group());
         try {
             if (isUsable || !hasSalvaged) {
                 final CheckpointFile.Content content = file.read(exchange, isUsable ? config : null);
@@ -121,7 +121,8 @@ public final class Recovery {
                 }
                 salvage(content);
             }
-            skip(file.path(), fits ? "it was written with other engine settings, or without one of the protocols"
+            skip(file.path(), fits ? "it was written with other engine settings, for other participants, or without"
+                + " one of the protocols"
                 : "the journal does not continue its sequence " + file.header().sequence());
         } catch (final IOException | RuntimeException ex) {
             skip(file.path(), ex.getMessage());

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Generates the FIX messages for every record, regardless of which gateway serves the session. Their count depends only
- * on the record, so all gateways assign the same sequence numbers. It is used only by the gateway's thread.
+ * Generates the FIX messages for every session of the group, whichever gateway serves it. Their count depends only on
+ * the record, so all gateways assign the same sequence numbers. It is used only by the gateway's thread.
  */
 final class Outboxes {
     /** In a memo: marks a greeting, by which a connection takes over the session. */

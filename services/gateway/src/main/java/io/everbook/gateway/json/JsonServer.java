@@ -52,7 +52,8 @@ public final class JsonServer implements ProtocolServer {
         streams = new Streams(exchange);
         statuses = new OrderStatuses(exchange);
         lists = new OrderLists(exchange);
-        names = new RecentNames(statuses, RecentNames.SESSION_MAX, SystemEpochNanoClock.INSTANCE, System::nanoTime);
+        names = new RecentNames(statuses, RecentNames.SESSION_MAX,
+            RecentNames.totalMax(Runtime.getRuntime().maxMemory()), SystemEpochNanoClock.INSTANCE, System::nanoTime);
         exchange.checkpointed(
             new StatePart<>("json.names", RecentNames.State.class, names::capture, names::restore, state -> { }));
         final OrderJsonEncoder encoder = new OrderJsonEncoder(exchange, statuses);

@@ -6,6 +6,7 @@ import io.everbook.gateway.keys.HmacSecrets;
 import io.everbook.gateway.keys.ListenKey;
 import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.gateway.transport.KeyWatch;
+import io.everbook.gateway.transport.Refusal;
 import io.everbook.site.access.Networks;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 
@@ -111,6 +112,9 @@ final class ListenKeys {
         require(claim != null);
         final ParticipantKey key = gateway.customers().traderOrReader(claim.session(), claim.name());
         require(key != null && claim.isAuthentic(text, secrets(), key));
+        if (!gateway.customers().serves(key)) {
+            throw Signatures.error(Refusal.OTHER_GROUP);
+        }
         if (!Networks.hold(key.networks(), address + ":0")) {
             throw ApiError.KEY_REJECTED.of("The API key of this listenKey is not accepted from this address.");
         }

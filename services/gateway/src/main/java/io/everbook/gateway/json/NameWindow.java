@@ -28,13 +28,14 @@ final class NameWindow {
     private int head;
     private int size;
     private long forgottenNs;
+    private long droppedNs;
 
     /** What is kept of an order. The status is null unless the order was closed under this id. */
     record Entry(long orderId, int instrument, OrderStatus status, long executed) {
     }
 
     /** The state that a checkpoint holds. The array is a copy that nothing changes. */
-    record State(int session, long forgottenNs, long[] entries) {
+    record State(int session, long forgottenNs, long[] entries, long droppedNs) {
     }
 
     NameWindow() {
@@ -43,11 +44,12 @@ final class NameWindow {
 
     void restore(final State state) {
         forgottenNs = state.forgottenNs();
+        droppedNs = state.droppedNs();
         load(state.entries());
     }
 
     State save(final int session) {
-        return new State(session, forgottenNs, entries());
+        return new State(session, forgottenNs, entries(), droppedNs);
     }
 
     int size() {
@@ -103,13 +105,27 @@ final class NameWindow {
         return null;
     }
 
-    /** Removes the entries that are older than a time, and the oldest ones beyond a count. */
-    void trim(final long beforeNs, final int maxSize) {
-        while (size > maxSize || size > 0 && ring[head + TIME] < beforeNs) {
-            markForgotten(ring[head + TIME]);
-            offsets.remove(key(ring[head + DIGEST]), head);
-            head = offset(1);
-            size--;
+    /** The time of the newest id that was removed for lack of room, or 0. */
+    long droppedNs() {
+        return droppedNs;
+    }
+
+    void dropOldest() {
+        droppedNs = Math.max(droppedNs, oldestNs());
+        removeOldest();
+    }
+
+    private void removeOldest() {
+        markForgotten(oldestNs());
+        offsets.remove(key(ring[head + DIGEST]), head);
+        head = offset(1);
+        size--;
+    }
+
+    /** Removes the entries that are older than a time. */
+    void trim(final long beforeNs) {
+        while (size > 0 && oldestNs() < beforeNs) {
+            removeOldest();
         }
         if (ring.length > 4 * WIDTH * Math.max(size, MIN_CAPACITY)) {
             load(entries());

@@ -4,8 +4,8 @@ import io.everbook.engine.VenueView;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Execution;
-import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.OrderTerms;
 import io.everbook.gateway.state.SessionOrderCache;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.EndReason;
@@ -99,11 +99,11 @@ final class OrderStatuses {
         final Symbol symbol = order.symbol();
         final VenueView.Listing listing = exchange.view().instrument(symbol.id());
         final boolean buys = order.terms().side() == Side.BUY;
-        final List<Market.Level> left = exchange.market(symbol).side(buys ? Side.SELL : Side.BUY);
-        final long price = Math.max(last.fill().price(), left.isEmpty() ? 0 : left.get(0).price());
+        final long best = exchange.bestPrice(symbol, buys ? Side.SELL : Side.BUY);
+        final long price = Math.max(last.fill().price(), best == OrderTerms.NONE ? 0 : best);
         final BigDecimal needed = order.notional().add(symbol.notional(price, listing == null ? 1 : listing.lotSize()));
         final BigDecimal amount = symbol.quoteUnits().of(order.terms().instructions().quoteAmount());
-        if (left.isEmpty()) {
+        if (best == OrderTerms.NONE) {
             return needed.compareTo(amount) <= 0;
         }
         // Liquidity is left, so the rest of the amount may have gone to rounding, or to fees that it includes.

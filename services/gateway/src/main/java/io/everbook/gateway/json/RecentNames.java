@@ -25,7 +25,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /**
  * The client ids that JSON requests have used in the last five minutes. The engine remembers a number of ids, which one
  * mass cancel can flush, so the retry guarantee rests on this class. It follows the journal, and is therefore the same
- * at every gateway.
+ * at every gateway of a group. Only the heap limits how many ids it holds.
  *
  * <p>Engine time alone would be wrong in two ways if a clock has set it ahead: the jump would end the five minutes
  * early, and the standstill after it would never end them. An id is therefore dated by its sender too, and forgotten
@@ -35,8 +35,10 @@ final class RecentNames {
     static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(5);
     static final int SESSION_MAX = 1_000_000;
 
-    /** The limit of all sessions together, as a multiple of one session's. */
-    private static final int FULL_SESSIONS_MAX = 4;
+    /** An id takes up to half of this, with its index entry and its copy for a checkpoint. */
+    private static final int HEAP_BYTES_PER_ID = 300;
+    /** The limit of all sessions together with a small heap. */
+    private static final int TOTAL_MIN = 4_000_000;
     /** The part of its limit that a session may use even when the common limit is reached. */
     private static final int RESERVED_DIVISOR = 1_000;
     /** Room for the requests that were in flight when a session reached its limit. */
@@ -51,6 +53,7 @@ final class RecentNames {
     private final Deadlines<Integer> oldest = new Deadlines<>();
     private final OrderStatuses statuses;
     private final int sessionMax;
+    private final long totalMax;
     private final EpochNanoClock wall;
     private final NanoClock monotonic;
     private long total;
@@ -67,11 +70,18 @@ final class RecentNames {
     }
 
     RecentNames(
-        final OrderStatuses statuses, final int sessionMax, final EpochNanoClock wall, final NanoClock monotonic) {
+        final OrderStatuses statuses, final int sessionMax, final long totalMax, final EpochNanoClock wall,
+        final NanoClock monotonic) {
+        this.totalMax = totalMax;
         this.statuses = statuses;
         this.sessionMax = sessionMax;
         this.wall = wall;
         this.monotonic = monotonic;
+    }
+
+    /** Returns how many ids all sessions together may have with a maximum heap size. */
+    static long totalMax(final long heapBytes) {
+        return Math.max(TOTAL_MIN, heapBytes / HEAP_BYTES_PER_ID);
     }
 
     static long orderKey(final String name) {
@@ -163,12 +173,15 @@ final class RecentNames {
         add(result, orderKey(order.terms().name()), order.id(), order.symbol().id());
     }
 
-    /** Only imitated memos overflow a window. It then stays full, and refuses, until the dropped ids are too old. */
+    /** Imitated memos, or a gateway with a larger heap, can add more ids than fit. */
     private void add(final CommandResult result, final long key, final long orderId, final int instrument) {
         final NameWindow window = of(result.session());
         window.add(key, Math.min(timeNs - FLIGHT_MAX_NS, result.sendTimeNs()) + FLIGHT_MAX_NS, orderId, instrument);
-        total++;
-        trim(window, 0);
+        final boolean isOverdrawn = ++total > totalMax + totalMax / 4 && window.size() > sessionMax / RESERVED_DIVISOR;
+        if (isOverdrawn || window.size() > sessionMax + HEADROOM) {
+            window.dropOldest();
+            total--;
+        }
         if (window.size() == 1) {
             schedule(result.session());
         }
@@ -183,7 +196,7 @@ final class RecentNames {
 
     private void trim(final NameWindow window, final long beforeNs) {
         total -= window.size();
-        window.trim(beforeNs, sessionMax + HEADROOM);
+        window.trim(beforeNs);
         total += window.size();
     }
 
@@ -201,9 +214,12 @@ final class RecentNames {
         return gapNs != 0 && nowNs() - gapNs <= WINDOW_NS && monotonic.nanoTime() - gapSeenNs <= WINDOW_NS;
     }
 
+    /** A session whose ids were dropped is refused until they are too old, because a retry would not be recognised. */
     void requireRoom(final int session) {
-        final int limit = total < (long) FULL_SESSIONS_MAX * sessionMax ? sessionMax : sessionMax / RESERVED_DIVISOR;
-        ApiError.TOO_MANY_ORDERS.unless(of(session).size() < limit,
+        final int limit = total < totalMax ? sessionMax : sessionMax / RESERVED_DIVISOR;
+        final NameWindow window = of(session);
+        ApiError.TOO_MANY_ORDERS.unless(
+            window.size() < limit && (window.droppedNs() == 0 || window.droppedNs() < nowNs() - WINDOW_NS),
             "Too many new orders: no more client order ids can be remembered until older ones are 5 minutes old.");
     }
 }

@@ -105,6 +105,7 @@ final class Signatures {
             case OVERLOAD -> ApiError.BUSY.retryIn(RETRY_MS, "Server is currently overloaded with other requests.");
             case THROTTLED ->
                 ApiError.TOO_MANY_REQUESTS.retryIn(RETRY_MS, "Too many wrong signatures from this address.");
+            case OTHER_GROUP -> ApiError.KEY_REJECTED.of("This gateway does not serve the API-key's participant.");
         };
     }
 

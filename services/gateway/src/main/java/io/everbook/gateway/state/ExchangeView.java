@@ -5,10 +5,12 @@ import io.everbook.api.EventDispatcher;
 import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.Memos;
+import io.everbook.engine.BookView;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.VenueView;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.perpetuals.PerpetualsView;
+import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.FillSettledDecoder;
 import io.everbook.protocol.InstrumentRulesChangedDecoder;
 import io.everbook.protocol.InstrumentStateChangedDecoder;
@@ -23,6 +25,7 @@ import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
 import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 
@@ -54,6 +57,8 @@ public final class ExchangeView {
     private final EventListener instruments = new Instruments();
     private final Map<Integer, SymbolName> names;
     private final SymbolStyle style;
+    private final ParticipantGroup group;
+    private final OrderExecutedDecoder executed = new OrderExecutedDecoder();
     private final IntHashSet paused = new IntHashSet();
     /** The instruments that cached orders may refer to. Listing another one needs no pass over the caches. */
     private final IntHashSet withOrders = new IntHashSet();
@@ -65,6 +70,7 @@ public final class ExchangeView {
     private VenueView view;
     private ShadowEngine shadow;
     private Symbols symbols;
+    private TrackedSessions tracked;
     private long firstSequence;
     private long firstTimeNs;
     private long firstExecutionId;
@@ -98,11 +104,14 @@ public final class ExchangeView {
 
     /** Creates a view that is empty until {@link #begin} is called. */
     public ExchangeView(final Map<Integer, SymbolName> names, final int partition) {
-        this(names, partition, SymbolStyle.DEFAULT);
+        this(names, partition, SymbolStyle.DEFAULT, ParticipantGroup.ALL);
     }
 
-    /** Creates a view with a choice of how it lists symbols. */
-    public ExchangeView(final Map<Integer, SymbolName> names, final int partition, final SymbolStyle style) {
+    /** Creates a view with a choice of how it lists symbols, and of whose orders it follows. */
+    public ExchangeView(
+        final Map<Integer, SymbolName> names, final int partition, final SymbolStyle style,
+        final ParticipantGroup group) {
+        this.group = group;
         this.names = names;
         this.style = style;
         markets = new Markets(partition, listeners);
@@ -112,7 +121,7 @@ public final class ExchangeView {
     }
 
     /**
-     * Creates a view that keeps no trades, candles or look-up by name, and a closed order only until the end of its
+     * Creates a view that keeps no market data or look-up by name, and a closed order only until the end of its
      * record. A bust of a closed order therefore describes that trade alone.
      */
     public static ExchangeView ofLiveOrders(final Map<Integer, SymbolName> names, final int partition) {
@@ -131,6 +140,7 @@ public final class ExchangeView {
         engine = own;
         view = own.venue();
         shadow = new ShadowEngine(own);
+        tracked = new TrackedSessions(group, view);
         symbols = new Symbols(names, view, this::isPerpetual, style);
     }
 
@@ -171,7 +181,11 @@ public final class ExchangeView {
         sequence = state.sequence();
         chain = state.chain();
         paused.addAll(state.paused());
-        state.sessions().forEach((session, saved) -> orderCache(session).restore(saved));
+        state.sessions().forEach((session, saved) -> {
+            if (tracked.contains(session)) {
+                orderCache(session).restore(saved);
+            }
+        });
         final long[] unused = state.unusedSessions();
         for (int i = 0; unused != null && i < unused.length; i += 2) {
             orderCache((int) unused[i]).restoreUnused(unused[i + 1]);
@@ -182,8 +196,7 @@ public final class ExchangeView {
             return symbols.of(id);
         }));
         isSettled = true;
-        markets.beginBehind(sequence, view.instruments());
-        view.forEachOrder(markets::begunWith);
+        beginBooks();
         markets.restore(state.markets());
     }
 
@@ -257,7 +270,9 @@ public final class ExchangeView {
         if (sequence > engine.sequence()) {
             settle();
             shadow.apply(record);
-            markets.onRecord(record);
+            if (keepsHistory) {
+                markets.onRecord(record);
+            }
         }
         if (loss != null) {
             listeners.forEach(listener -> listener.onLoss(loss));
@@ -265,9 +280,6 @@ public final class ExchangeView {
         final Decision decision = read(record);
         for (final Execution execution : decision.executions()) {
             withOrders.add(execution.order().symbol().id());
-            if (keepsHistory) {
-                markets.onExecution(execution, record.timeNs());
-            }
         }
         for (final ExchangeViewListener listener : listeners) {
             listener.onDecision(decision);
@@ -311,7 +323,15 @@ public final class ExchangeView {
         long responseId = 0;
         long responseNumber = 0;
         for (cursor.wrap(record); cursor.next();) {
-            if (cursor.header().eventNumber() != 0) {
+            if (cursor.header().eventNumber() == 0) {
+                continue;
+            }
+            if (keepsHistory && cursor.templateId() == OrderExecutedDecoder.TEMPLATE_ID) {
+                onExecuted(record.timeNs());
+            }
+            if (!tracked.contains(cursor.header().session())) {
+                readPublicPart();
+            } else {
                 dispatcher.dispatch(cursor.buffer(), cursor.offset(), executions);
                 if (!concernsOnlyItsOrder(cursor.templateId())) {
                     dispatcher.dispatch(cursor.buffer(), cursor.offset(), resultReader);
@@ -327,6 +347,30 @@ public final class ExchangeView {
         return executions.end(responseId == 0 ? null : resultReader.end(responseId, responseNumber - 1));
     }
 
+    /** A trade has the decimals with which its order was entered, as far as those are known. */
+    private void onExecuted(final long timeNs) {
+        executed.wrap(cursor.buffer(), cursor.offset() + MessageHeaderDecoder.ENCODED_LENGTH,
+            OrderExecutedDecoder.BLOCK_LENGTH, OrderExecutedDecoder.SCHEMA_VERSION);
+        if (Markets.counts(executed)) {
+            final SessionOrderCache orderCache = orderCaches.find(executed.header().session());
+            final Order order = orderCache == null ? null : orderCache.order(executed.orderId());
+            markets.onTrade(executed, order == null ? symbols.of(executed.instrument()) : order.symbol(), timeNs);
+        }
+    }
+
+    /** Takes from an event of another group's session what concerns everybody. */
+    private void readPublicPart() {
+        final int template = cursor.templateId();
+        if (template == ExtensionEventDecoder.TEMPLATE_ID) {
+            dispatcher.dispatch(cursor.buffer(), cursor.offset(), executions);
+        } else if (template == MatchingResumedDecoder.TEMPLATE_ID) {
+            dispatcher.dispatch(cursor.buffer(), cursor.offset(), resultReader);
+        }
+        if (!concernsOnlyItsOrder(template)) {
+            dispatcher.dispatch(cursor.buffer(), cursor.offset(), instruments);
+        }
+    }
+
     private static boolean concernsOnlyItsOrder(final int event) {
         return event == OrderAcceptedDecoder.TEMPLATE_ID || event == OrderExecutedDecoder.TEMPLATE_ID
             || event == FillSettledDecoder.TEMPLATE_ID || event == OrderAmendedDecoder.TEMPLATE_ID;
@@ -336,13 +380,22 @@ public final class ExchangeView {
     public void settle() {
         if (!isSettled) {
             isSettled = true;
-            markets.beginBehind(engine.sequence(), view.instruments());
+            beginBooks();
             view.forEachOrder(this::takeOver);
         }
     }
 
+    private void beginBooks() {
+        if (keepsHistory) {
+            markets.beginBehind(engine.sequence(), view.instruments());
+            view.forEachOrder(markets::begunWith);
+        }
+    }
+
     private void takeOver(final VenueView.LiveOrder live) {
-        markets.begunWith(live);
+        if (!tracked.contains(live.session())) {
+            return;
+        }
         withOrders.add(live.instrument());
         final SessionOrderCache orderCache = orderCache(live.session());
         final Order known = orderCache.order(live.orderId());
@@ -365,6 +418,17 @@ public final class ExchangeView {
     /** {@return the book and trades of an instrument} */
     public Market market(final Symbol symbol) {
         return markets.of(symbol.id());
+    }
+
+    /** {@return the best price of one side after the current record, or {@link OrderTerms#NONE}} */
+    public long bestPrice(final Symbol symbol, final Side side) {
+        final BookView book = isSettled ? engine.book(symbol.id()) : null;
+        return book == null || book.levels(side) == 0 ? OrderTerms.NONE : book.price(side, 0);
+    }
+
+    /** {@return the participants whose orders and messages are complete here} */
+    public ParticipantGroup group() {
+        return group;
     }
 
     /** {@return the names of instruments} */

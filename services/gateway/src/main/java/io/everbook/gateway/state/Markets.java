@@ -4,6 +4,7 @@ import io.everbook.api.JournalRecord;
 import io.everbook.engine.VenueView;
 import io.everbook.feed.MarketDataBuilder;
 import io.everbook.protocol.Liquidity;
+import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.Side;
 
 import java.util.List;
@@ -50,20 +51,21 @@ final class Markets {
         builder.onRecord(record);
     }
 
-    /** Counts each trade once: from the taker's side, or from the buyer's side in an auction. */
-    void onExecution(final Execution execution, final long timeNs) {
-        final Fill fill = execution.fill();
-        final boolean buys = execution.order().terms().side() == Side.BUY;
-        if (execution.kind() == Execution.Kind.TRADED
-            && (fill.liquidity() == Liquidity.TAKER || fill.liquidity() == Liquidity.AUCTION && buys)) {
-            final Symbol symbol = execution.order().symbol();
-            final Market market = of(symbol.id());
-            final Market.Trade trade = new Market.Trade(fill.tradeId(), timeNs, fill.price(), fill.quantity(), !buys);
-            market.add(trade, symbol);
-            listeners.forEach(listener -> listener.onTrade(market, trade));
-        } else if (fill != null && fill.liquidity() == Liquidity.OFF_BOOK && buys) {
-            of(execution.order().symbol().id()).addOffBook(fill.tradeId());
+    /** Counts each trade once: from the taker's side, or from the buyer's side in an auction or off the book. */
+    static boolean counts(final OrderExecutedDecoder fill) {
+        return fill.liquidity() == Liquidity.TAKER || fill.liquidity() != Liquidity.MAKER && fill.side() == Side.BUY;
+    }
+
+    void onTrade(final OrderExecutedDecoder fill, final Symbol symbol, final long timeNs) {
+        final Market market = of(symbol.id());
+        if (fill.liquidity() == Liquidity.OFF_BOOK) {
+            market.addOffBook(fill.tradeId());
+            return;
         }
+        final Market.Trade trade =
+            new Market.Trade(fill.tradeId(), timeNs, fill.price(), fill.quantity(), fill.side() != Side.BUY);
+        market.add(trade, symbol);
+        listeners.forEach(listener -> listener.onTrade(market, trade));
     }
 
     private void onLevel(

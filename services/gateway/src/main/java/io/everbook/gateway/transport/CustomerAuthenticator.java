@@ -2,6 +2,7 @@ package io.everbook.gateway.transport;
 
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.everbook.engine.Genesis;
 import io.everbook.engine.VenueView;
 import io.everbook.engine.access.KeyCommandParser;
 import io.everbook.engine.session.Role;
@@ -95,6 +96,12 @@ public final class CustomerAuthenticator {
         return key.equals(find(key.participant(), key.name()));
     }
 
+    /** Whether the key's participant is of this gateway's group. The operator's drop copy needs all groups. */
+    public boolean serves(final ParticipantKey key) {
+        return key.participant() == Genesis.OPERATOR_PARTICIPANT
+            ? exchange.group().isAll() : exchange.group().contains(key.participant());
+    }
+
     private ParticipantKey find(final int participant, final String name) {
         final ParticipantKey defined = exchange.view().key(participant, name);
         final ParticipantKey key = defined != null ? defined : configured.get(new KeyName(participant, name));
@@ -104,8 +111,8 @@ public final class CustomerAuthenticator {
     /** Checks a proof of a key, which may be null. The callback receives the refusal, or null on success. */
     public void verify(
         final ParticipantKey key, final String address, final Proof proof, final Consumer<Refusal> then) {
-        final Consumer<Refusal> checked =
-            refusal -> then.accept(refusal == null && !holds(key) ? Refusal.WRONG : refusal);
+        final Consumer<Refusal> checked = refusal -> then.accept(
+            refusal != null ? refusal : !holds(key) ? Refusal.WRONG : serves(key) ? null : Refusal.OTHER_GROUP);
         if (key == null || !KeyCommandParser.isHmac(key)) {
             checker.check(key, address, proof, checked);
         } else if (hmac.accepts(key, address, proof)) {

@@ -10,7 +10,9 @@ public enum Refusal {
     /** Too many checks are waiting. The proof was not examined. */
     OVERLOAD("too many authentication checks are pending; try again"),
     /** Too many checks from this address have failed. The proof is wrong or was not examined. */
-    THROTTLED("too many authentication failures from this address; try again in a second");
+    THROTTLED("too many authentication failures from this address; try again in a second"),
+    /** The proof is right, but the gateway does not serve the key's participant. */
+    OTHER_GROUP("this gateway does not serve the participant; connect to a gateway of its group");
 
     private final String text;
 

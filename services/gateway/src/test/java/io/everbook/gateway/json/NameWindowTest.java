@@ -13,7 +13,7 @@ class NameWindowTest {
             window.add(last, last, -last, 1);
             window.close(last, -last, OrderStatus.FILLED, last);
             first = Math.max(first, last - new int[] {5, 70, 0, 30}[(int) last / 150]);
-            window.trim(first, Integer.MAX_VALUE);
+            window.trim(first);
             if (last % 97 == 0) {
                 final NameWindow.State saved = window.save(2);
                 window = new NameWindow();

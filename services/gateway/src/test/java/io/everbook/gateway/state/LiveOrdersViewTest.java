@@ -27,6 +27,19 @@ class LiveOrdersViewTest extends GatewayFixture {
         assertThat(lean.orderCache(ANN).order("offer")).isNull();
         assertThat(lean.orderCache(BOB).save().isUnused()).isTrue();
         assertThat(lean.market(lean.symbols().of(1)).trades()).isEmpty();
+        assertThat(lean.market(lean.symbols().of(1)).changedAt()).isZero();
+    }
+
+    @Test
+    void shouldGiveAGroupItsOwnExecutionsAndKeepNothingOfOthers() {
+        order(ANN, "side=SELL&type=LIMIT&timeInForce=GTC&price=100&quantity=0.003");
+        order(BOB, "side=BUY&type=MARKET&quantity=0.001");
+        order(BOB, "side=BUY&type=LIMIT&timeInForce=GTC&price=99&quantity=0.001");
+        final ExchangeView group = new ExchangeView(Map.of(), 1, SymbolStyle.DEFAULT, ParticipantGroup.parse("2"));
+
+        assertThat(read(group)).hasSize(2).isEqualTo(
+            read(new ExchangeView(Map.of(), 1)).stream().filter(each -> each.order().session() == ANN).toList());
+        assertThat(group.sessions()).doesNotContain(BOB);
     }
 
     private List<Execution> read(final ExchangeView view) {
