@@ -130,6 +130,12 @@ class ModulesTest {
         .resideInAnyPackage("io.everbook.engine..", "io.everbook.embedded..", "io.everbook.journal..");
 
     @ArchTest
+    static final ArchRule THE_HISTORY_WRITER_NEEDS_NO_PROTOCOL_LIBRARY = noClasses()
+        .that().resideInAnyPackage("io.everbook.history..", "io.everbook.gateway.state",
+            "io.everbook.gateway.checkpoint", "io.everbook.gateway.upstream")
+        .should().dependOnClassesThat().resideInAnyPackage("io.netty..", "quickfix..");
+
+    @ArchTest
     static final ArchRule ONLY_WHAT_TALKS_KNOWS_AERON = noClasses()
         .that(not(resideInAnyPackage(
             "io.everbook.site..", "io.everbook.publish..", "io.everbook.client..", "io.everbook.cli..", TEST_KIT,

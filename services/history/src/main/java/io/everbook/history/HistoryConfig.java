@@ -26,6 +26,7 @@ public final class HistoryConfig {
     ClientConfig sites;
     EngineConfig engine = EngineConfig.defaults();
     boolean acceptsGap;
+    HistoryDetail detail = HistoryDetail.EXECUTIONS;
     int partitionRecords = PARTITION_RECORDS;
     Archiver.Settings retention;
     Consumer<String> messages = Log.of(HistoryWriter.class)::warn;
@@ -118,6 +119,18 @@ public final class HistoryConfig {
      */
     public HistoryConfig acceptGap(final boolean isAccepted) {
         acceptsGap = isAccepted;
+        return this;
+    }
+
+    /**
+     * Sets which orders are stored from now on. The default is all of them. Stored rows are never removed or added.
+     *
+     * @param detail the level of detail.
+     * @return this configuration.
+     */
+    public HistoryConfig detail(final HistoryDetail detail) {
+        require(detail != null, "history.detail must not be null");
+        this.detail = detail;
         return this;
     }
 

@@ -15,6 +15,7 @@ import static io.everbook.site.config.ValueType.INTEGER;
 import static io.everbook.site.config.ValueType.PATH;
 import static io.everbook.site.config.ValueType.SECRET_FILE;
 import static io.everbook.site.config.ValueType.TEXT;
+import static io.everbook.site.config.ValueType.oneOf;
 
 /**
  * Declares the keys of a history writer's configuration file, and builds a {@link HistoryConfig} from their values.
@@ -33,6 +34,9 @@ public final class HistoryProperties {
         "The file with that user's password.").whenAbsent("No password");
     private static final ConfigKey<Boolean> ACCEPT_GAP = KEYS.add("history.acceptGap", FLAG,
         "Whether to continue a database that ends before the oldest record of the journal.").byDefault(false);
+    private static final ConfigKey<HistoryDetail> DETAIL = KEYS.add("history.detail", oneOf(HistoryDetail.values()),
+        "[Which orders are stored](../operate/history.md#detail): `EXECUTIONS` for all, or `FILLS` for those that have"
+            + " traded.").byDefault(HistoryDetail.EXECUTIONS);
     private static final ConfigKey<Integer> PARTITION_RECORDS = KEYS.add("history.partitionRecords", INTEGER,
         "The number of journal records in each new partition.").byDefault(HistoryConfig.PARTITION_RECORDS);
     private static final ConfigKey<Integer> RETENTION_MINUTES = KEYS.add("history.retentionMinutes", INTEGER,
@@ -65,6 +69,7 @@ public final class HistoryProperties {
         final HistoryConfig config = new HistoryConfig()
             .database(database(values))
             .acceptGap(values.get(ACCEPT_GAP))
+            .detail(values.get(DETAIL))
             .partitionRecords(values.get(PARTITION_RECORDS))
             .directory(values.get(DIRECTORY))
             .sites(UPSTREAM.client(values))

@@ -153,7 +153,8 @@ public final class HistoryWriter implements AutoCloseable {
     private void write(final Sql sql, final Timeline timeline) throws SQLException {
         problem = CATCHING_UP;
         try (WriterAgent agent = new WriterAgent(sql, timeline, ExchangeView.ofLiveOrders(config.symbols, partition),
-            source, progress, config::warn, config.partitionRecords)) {
+            source, progress, config::warn,
+            new WriterAgent.Settings(config.partitionRecords, config.detail == HistoryDetail.FILLS))) {
             agent.start(config.directory);
             while (!isClosing) {
                 final int work = agent.poll();

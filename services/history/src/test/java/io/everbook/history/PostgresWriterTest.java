@@ -72,7 +72,7 @@ class PostgresWriterTest extends WriterContract {
             }
             buffer.decimal(-123, -3).endRow();
             expected.add("-123000");
-            buffer.flush();
+            buffer.take().run();
         }
         assertThat(rows("SELECT amount FROM amounts")).hasSameElementsAs(expected);
     }

@@ -2,10 +2,14 @@ package io.everbook.history;
 
 import io.everbook.api.BustTrade;
 import io.everbook.api.CancelOrder;
+import io.everbook.api.MassCancel;
+import io.everbook.api.NewOrder;
+import io.everbook.gateway.history.HistoryException;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.history.OrderFilter;
 import io.everbook.gateway.history.Page;
 import io.everbook.gateway.history.PerpetualHistory;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.state.Decimals;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.history.query.Readers;
@@ -30,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,6 +42,7 @@ import java.util.zip.GZIPInputStream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** How any database is migrated, and how its old rows are dropped. */
 abstract class StorageContract extends PerpetualsContract {
@@ -151,6 +157,62 @@ abstract class StorageContract extends PerpetualsContract {
 
         assertThat(rows("SELECT trade_id, status FROM trade_corrections")).containsExactly("1 BUSTED");
         assertThat(rows(Table.ORDERS)).containsExactlyInAnyOrderElementsOf(orders);
+    }
+
+    @Test
+    @Tag(Suite.MEDIUM)
+    void shouldStoreExactlyTheOrdersWithAFillAcrossRestartsAndALoss() throws IOException {
+        trade(random, 150);
+        writeFills();
+        order(ANN, "unfilled", Side.SELL, 10_010, 5);
+        final long kept = exchange.sequence();
+        submit(BOB, new NewOrder().instrument(1).clientOrderId("sweep").side(Side.BUY).limit(10_010)
+            .quantity(100_000 * SandboxMarket.LOT));
+        writeFills();
+        assertThat(rows("SELECT status FROM orders WHERE client_order_id = 'unfilled'")).containsExactly("FILLED");
+        promote(kept, 1);
+        writeFills();
+        assertThat(rows("SELECT status FROM orders WHERE client_order_id = 'unfilled'")).isEmpty();
+        trade(random, 200);
+        writeFills();
+
+        final HistoryConfig full = new HistoryConfig().directory(directory.resolve("full"));
+        caughtUp(launch(full)).close();
+        final String hasFill = " WHERE CAST(executed_quantity AS REAL) > 0";
+        for (final String query : List.of("SELECT order_id, time_ns, updated_ns, " + Table.ORDER_STATE + " FROM orders",
+            "SELECT * FROM executions")) {
+            assertThat(rows(query)).containsExactlyInAnyOrderElementsOf(rows(full.database(), List.of(query + hasFill)))
+                .hasSizeBetween(50, rows(full.database(), List.of(query)).size() - 1);
+        }
+        final Predicate<String> isOther = row -> !row.startsWith("orders") && !row.startsWith("executions");
+        assertThat(contents(database).stream().filter(isOther))
+            .isEqualTo(contents(full.database()).stream().filter(isOther).toList());
+    }
+
+    @Test
+    @Tag(Suite.MEDIUM)
+    void shouldFollowStoredOrdersAfterTheDetailIsReducedAndNotDenyOmittedOnes() {
+        order(ANN, "stored", Side.SELL, 20_000, 5);
+        write();
+        assertThat(find("never")).isNull();
+        order(ANN, "omitted", Side.SELL, 20_000, 5);
+        submit(ANN, new MassCancel());
+        writeFills();
+
+        assertThat(rows("SELECT client_order_id, status FROM orders")).containsExactly("stored CANCELED");
+        assertThat(find("stored")).isNotNull();
+        assertThatThrownBy(() -> find("omitted")).isInstanceOf(HistoryException.class);
+    }
+
+    private void writeFills() {
+        caughtUp(launch(config("writer").detail(HistoryDetail.FILLS))).close();
+    }
+
+    private HistoryReader.OrderRow find(final String name) {
+        try (HistoryReader reader = Readers.of(database)) {
+            reader.begin(exchange.sequence(), exchange.chain(), System.nanoTime() + TIMEOUT.toNanos());
+            return reader.order(ANN, Map.of(1, SYMBOL), 0, name);
+        }
     }
 
     private void tradeInAnExpiredPartition() {

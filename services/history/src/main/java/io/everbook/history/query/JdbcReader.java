@@ -125,9 +125,14 @@ final class JdbcReader implements HistoryReader {
             row -> RowMappers.order(row, among.get(row.getInt("instrument")));
         final String named = " AND session = ? AND client_order_id = ? AND "
             + (sql.isSqlite() ? "client_order_id = ?" : "hashtext(client_order_id) = hashtext(?)");
-        return certain(id != 0 ? order(id, mapper, IN_INSTRUMENTS + " AND " + OWN_ORDER, listed, session, id)
+        final OrderRow found = id != 0 ? order(id, mapper, IN_INSTRUMENTS + " AND " + OWN_ORDER, listed, session, id)
             : name == null ? null : sources().one(new Selection(Table.ORDERS, any -> true, IN_INSTRUMENTS + named,
-                listed, session, name, name), "sequence", false, mapper));
+                listed, session, name, name), "sequence", false, mapper);
+        if (found == null && sql.omitsOrders()) {
+            // It may have existed without a fill.
+            throw HistoryException.archived(0);
+        }
+        return certain(found);
     }
 
     private <T> T order(

@@ -88,6 +88,15 @@ final class ReadConnection implements AutoCloseable {
         return schemaVersion;
     }
 
+    boolean omitsOrders() {
+        try {
+            return Schema.omitsOrders(connection);
+        } catch (final SQLException ex) {
+            close();
+            throw HistoryException.failed(ex);
+        }
+    }
+
     boolean isSqlite() {
         return database.isSqlite();
     }

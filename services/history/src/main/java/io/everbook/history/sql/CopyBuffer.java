@@ -7,6 +7,7 @@ import org.postgresql.copy.CopyIn;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 
 import static java.nio.ByteOrder.BIG_ENDIAN;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -135,19 +136,19 @@ final class CopyBuffer implements RowBuffer {
     }
 
     @Override
-    public void flush() {
+    public Runnable take() {
+        final boolean isEmpty = length == HEADER.length + Short.BYTES;
         length -= Short.BYTES;
-        if (length > HEADER.length) {
-            putShort(-1);
-            sql.call(this::copy);
-        }
+        putShort(-1);
+        final byte[] rows = Arrays.copyOf(bytes.byteArray(), length);
         clear();
+        return isEmpty ? () -> { } : () -> sql.call(connection -> copy(connection, rows));
     }
 
-    private long copy(final Connection connection) throws SQLException {
+    private long copy(final Connection connection, final byte[] rows) throws SQLException {
         final CopyIn copy = connection.unwrap(PGConnection.class).getCopyAPI().copyIn(statement);
-        for (int offset = 0; offset < length; offset += MESSAGE_LENGTH) {
-            copy.writeToCopy(bytes.byteArray(), offset, Math.min(MESSAGE_LENGTH, length - offset));
+        for (int offset = 0; offset < rows.length; offset += MESSAGE_LENGTH) {
+            copy.writeToCopy(rows, offset, Math.min(MESSAGE_LENGTH, rows.length - offset));
         }
         return copy.endCopy();
     }

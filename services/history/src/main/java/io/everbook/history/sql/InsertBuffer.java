@@ -67,10 +67,9 @@ final class InsertBuffer implements RowBuffer {
     }
 
     @Override
-    public void flush() {
-        if (!rows.isEmpty()) {
-            sql.call(unused -> sql.writeRows(statement, rows));
-            rows.clear();
-        }
+    public Runnable take() {
+        final List<Object[]> taken = List.copyOf(rows);
+        rows.clear();
+        return taken.isEmpty() ? () -> { } : () -> sql.call(unused -> sql.writeRows(statement, taken));
     }
 }

@@ -31,6 +31,6 @@ public interface RowBuffer {
     /** Ends a row after its last value. */
     void endRow();
 
-    /** Inserts the collected rows, and forgets them. */
-    void flush();
+    /** Forgets the collected rows, and returns the statement that inserts them. Another thread may run it. */
+    Runnable take();
 }

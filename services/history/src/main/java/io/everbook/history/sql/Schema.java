@@ -23,6 +23,9 @@ public final class Schema {
     /** Gateways also read this version, so that they can be upgraded before the writer. */
     public static final int OLDEST_READABLE = 2;
 
+    /** The table that a writer creates before it first leaves out orders without a fill. */
+    public static final String OMISSIONS = "history_omissions";
+
     private static final int FIRST_WITH_VIEWS = 3;
 
     private Schema() {
@@ -76,9 +79,17 @@ public final class Schema {
     }
 
     private static int version(final Connection connection) throws SQLException {
-        final String exists = isSqlite(connection) ? "SELECT COUNT(*) FROM sqlite_master WHERE name = 'history_schema'"
-            : "SELECT COUNT(to_regclass('history_schema'))";
-        return number(connection, exists) == 0 ? 0 : number(connection, "SELECT MAX(version) FROM history_schema");
+        return exists(connection, "history_schema") ? number(connection, "SELECT MAX(version) FROM history_schema") : 0;
+    }
+
+    /** Returns whether orders without a fill may be missing. It needs no privilege on any table. */
+    public static boolean omitsOrders(final Connection connection) throws SQLException {
+        return exists(connection, OMISSIONS);
+    }
+
+    private static boolean exists(final Connection connection, final String table) throws SQLException {
+        return number(connection, (isSqlite(connection) ? "SELECT COUNT(*) FROM sqlite_master WHERE name = '%s'"
+            : "SELECT COUNT(to_regclass('%s'))").formatted(table)) > 0;
     }
 
     private static int number(final Connection connection, final String query) throws SQLException {

@@ -26,6 +26,7 @@ public final class Sql {
     private final Map<Table, List<String>> columnTypes = new EnumMap<>(Table.class);
     private final Connection connection;
     private final boolean isSqlite;
+    private Background background;
 
     /** A function that uses JDBC. */
     @FunctionalInterface
@@ -61,14 +62,41 @@ public final class Sql {
     /** Calls a function with the connection. */
     public <R> R call(final Call<Connection, R> call) {
         try {
+            await();
             return call.apply(connection);
         } catch (final SQLException ex) {
             throw new DatabaseException(ex);
         }
     }
 
+    /** Runs work on another thread. Every other use of this object waits for it, and throws its failure. */
+    public void start(final Runnable work) {
+        background = background == null ? new Background() : background;
+        background.start(work);
+    }
+
+    /** Returns whether such work is running, or throws its failure. */
+    public boolean isBusy() {
+        return background != null && background.isBusy();
+    }
+
+    /** Waits for such work, and throws its failure. */
+    public void await() {
+        if (background != null) {
+            background.await();
+        }
+    }
+
+    /** Waits for such work whatever its outcome is, and ends its thread. */
+    public void stop() {
+        if (background != null) {
+            background.stop();
+        }
+    }
+
     /** Runs statements in one transaction. */
     public void transaction(final Runnable work) {
+        await();
         try {
             Transactions.beginWrite(connection);
             work.run();
@@ -92,6 +120,7 @@ public final class Sql {
 
     /** Runs a statement that is used only once. */
     public void execute(final String text) {
+        await();
         try (Statement statement = connection.createStatement()) {
             statement.execute(text);
         } catch (final SQLException ex) {
@@ -121,6 +150,7 @@ public final class Sql {
 
     /** Visits the rows of a query. In a transaction, they are streamed. */
     public void forEach(final RowHandler handler, final String text, final Object... values) {
+        await();
         try (ResultSet row = bind(prepare(text), values).executeQuery()) {
             while (row.next()) {
                 handler.accept(row);

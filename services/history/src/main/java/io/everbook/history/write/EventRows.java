@@ -79,7 +79,7 @@ final class EventRows {
         out.endRow();
     }
 
-    void flush() {
-        out.flush();
+    Runnable take() {
+        return out.take();
     }
 }

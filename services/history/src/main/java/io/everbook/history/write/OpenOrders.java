@@ -2,6 +2,7 @@ package io.everbook.history.write;
 
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
+import java.util.List;
 import org.agrona.collections.LongArrayList;
 
 /** Maintains {@code open_orders}, where orders wait until their closing execution is appended. */
@@ -42,18 +43,20 @@ final class OpenOrders {
         }
     }
 
-    void flush() {
-        sql.executeFor("DELETE FROM open_orders WHERE order_id IN (?)", outdated);
+    void flush(final List<Runnable> writes) {
+        final List<Long> ids = List.copyOf(outdated);
+        writes.add(() -> sql.executeFor("DELETE FROM open_orders WHERE order_id IN (?)", ids));
         deadRows += outdated.size();
         outdated.clear();
-        encoder.out().flush();
+        writes.add(encoder.out().take());
     }
 
-    /** Must be called outside a transaction. */
-    void vacuumIfDue(final int liveRows) {
-        if (deadRows > Math.max(DEAD_ROWS_MIN, liveRows) && !sql.isSqlite()) {
-            sql.execute("VACUUM (SKIP_LOCKED, TRUNCATE false, PARALLEL 0) open_orders");
-            deadRows = 0;
+    /** Returns work that must be run outside a transaction. */
+    Runnable vacuumIfDue(final int liveRows) {
+        if (deadRows <= Math.max(DEAD_ROWS_MIN, liveRows) || sql.isSqlite()) {
+            return () -> { };
         }
+        deadRows = 0;
+        return () -> sql.execute("VACUUM (SKIP_LOCKED, TRUNCATE false, PARALLEL 0) open_orders");
     }
 }

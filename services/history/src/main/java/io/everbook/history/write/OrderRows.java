@@ -36,12 +36,14 @@ final class OrderRows {
     private final RowBatch batch;
     private final EventRows events;
     private final OpenOrders open;
+    private final UnfilledOrders unfilled;
     private final ExchangeView exchange;
     private final OrderDescriptions descriptions;
 
     OrderRows(
         final Sql sql, final RowBatch batch, final ExchangeView exchange, final OrderDescriptions descriptions,
-        final NameRows names) {
+        final NameRows names, final UnfilledOrders unfilled) {
+        this.unfilled = unfilled;
         this.sql = sql;
         this.batch = batch;
         this.exchange = exchange;
@@ -64,6 +66,10 @@ final class OrderRows {
     void onExecution(final Execution execution, final long otherOrderId, final long bustedPrice) {
         final Order order = execution.order();
         final Execution.Kind kind = execution.kind();
+        if (!isBust(execution) && unfilled.omits(order)) {
+            omit(execution);
+            return;
+        }
         OrderRow row = isBust(execution) ? find(order.id(), Table.ORDERS.toString())
             : order.enteredNs() == 0 ? find(order.id(), MUTABLE) : null;
         if (row != null) {
@@ -84,6 +90,19 @@ final class OrderRows {
             events.fill(row, execution, otherOrderId);
         }
         end(row, row.isAppendable && (order.ended() != null || kind == Execution.Kind.TRADED && !order.isLive()));
+    }
+
+    /** Remembers the entry for a later fill. The other rows keep the ordinals that they have in a full history. */
+    private void omit(final Execution execution) {
+        final Order order = execution.order();
+        if (!order.isLive()) {
+            rows.remove(order.id());
+        } else if (execution.kind() == Execution.Kind.ACCEPTED) {
+            final OrderRow row = enter(order);
+            row.isAppendable = true;
+            rows.put(row.id, row);
+        }
+        batch.skip(Table.EXECUTIONS);
     }
 
     private boolean hasDroppedRows() {
@@ -133,7 +152,7 @@ final class OrderRows {
                 final OrderRow stored = find(order.id(), MUTABLE);
                 final OrderColumns state = OrderColumns.of(order, descriptions.status(order));
                 final OrderColumns completed = stored == null ? state : state.after(stored.state(), order, null, true);
-                if (stored == null || !completed.equals(stored.state())) {
+                if (stored == null ? !unfilled.omits(order) : !completed.equals(stored.state())) {
                     restate(stored == null ? enter(order) : stored, completed);
                 }
             }
@@ -164,8 +183,9 @@ final class OrderRows {
             OrderRow::new, "SELECT " + Table.ORDERS.columns() + " FROM " + source + " WHERE order_id = ?", id);
     }
 
-    void afterCommit() {
-        open.vacuumIfDue(rows.size());
+    /** Returns the work that follows a commit. */
+    Runnable afterCommit() {
+        return open.vacuumIfDue(rows.size());
     }
 
     /** Must be called in a transaction, after a commit. */
@@ -174,11 +194,12 @@ final class OrderRows {
         rows.clear();
     }
 
-    /** Writes the executions, and adds the changed orders to the batch. Must be called in its transaction. */
-    void flush() {
-        sql.executeFor("UPDATE order_events SET entry_ordinal = NULL WHERE entry_ordinal IS NOT NULL"
-            + " AND order_id IN (?)", busted);
-        events.flush();
+    /** Hands over the executions and the open orders, and adds the other changed orders to the batch. */
+    void flush(final List<Runnable> writes) {
+        final List<Long> ids = List.copyOf(busted);
+        writes.add(() -> sql.executeFor("UPDATE order_events SET entry_ordinal = NULL WHERE entry_ordinal IS NOT NULL"
+            + " AND order_id IN (?)", ids));
+        writes.add(events.take());
         for (final OrderRow row : changed) {
             if (row.isChanged && row.isAppendable) {
                 open.put(row);
@@ -188,7 +209,7 @@ final class OrderRows {
             }
             row.isChanged = false;
         }
-        open.flush();
+        open.flush(writes);
         busted.clear();
         changed.clear();
     }

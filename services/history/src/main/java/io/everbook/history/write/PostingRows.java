@@ -93,7 +93,7 @@ final class PostingRows {
         }
     }
 
-    void flush() {
-        out.flush();
+    Runnable take() {
+        return out.take();
     }
 }

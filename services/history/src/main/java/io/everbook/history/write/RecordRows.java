@@ -22,7 +22,9 @@ import io.everbook.protocol.NameChangedDecoder;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.TradeBustedDecoder;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /** Produces all rows of the records after the database's position. */
 final class RecordRows implements EventListener {
@@ -39,12 +41,14 @@ final class RecordRows implements EventListener {
     private final PerpetualRows perpetuals;
     private long bustedPrice;
 
-    RecordRows(final Sql sql, final ExchangeView exchange, final OrderDescriptions descriptions) {
+    RecordRows(
+        final Sql sql, final ExchangeView exchange, final OrderDescriptions descriptions,
+        final UnfilledOrders unfilled) {
         this.sql = sql;
         this.exchange = exchange;
         names = new NameRows(sql, exchange);
         postings = new PostingRows(sql, batch, exchange, names);
-        orders = new OrderRows(sql, batch, exchange, descriptions, names);
+        orders = new OrderRows(sql, batch, exchange, descriptions, names, unfilled);
         candles = new CandleRows(sql);
         trades = new TradeRows(batch, candles);
         perpetuals = new PerpetualRows(batch, exchange);
@@ -140,17 +144,21 @@ final class RecordRows implements EventListener {
         names.refresh(NameKind.INSTRUMENT, event.instrument());
     }
 
-    /** Commits the rows with the position of the last record, and returns their number. */
-    int commit(final Timeline timeline, final Position last) {
+    /** Starts to commit the rows with the position of the last record. Their number is reported afterwards. */
+    void commit(final Timeline timeline, final Position last, final IntConsumer onCommitted) {
         candles.flush(batch);
         final int count = batch.size();
-        timeline.commit(last, () -> {
-            orders.flush();
-            postings.flush();
-            batch.write(sql);
-            trades.flush(sql);
+        final List<Runnable> writes = new ArrayList<>();
+        orders.flush(writes);
+        writes.add(postings.take());
+        batch.flush(sql, writes);
+        trades.flush(sql, writes);
+        final Runnable upkeep = orders.afterCommit();
+        final Runnable transaction = timeline.advance(last, () -> writes.forEach(Runnable::run));
+        sql.start(() -> {
+            transaction.run();
+            onCommitted.accept(count);
+            upkeep.run();
         });
-        orders.afterCommit();
-        return count;
     }
 }

@@ -2,6 +2,7 @@ package io.everbook.history.write;
 
 import io.everbook.api.EverbookException;
 import io.everbook.history.sql.Partition;
+import io.everbook.history.sql.Schema;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
 
@@ -52,6 +53,11 @@ record Rollback(Sql sql, Position kept) {
     private void restoreOrders(final int loss) {
         sql.update("INSERT INTO void_orders SELECT ?, t.* FROM mutable_orders t WHERE " + LOST_ORDERS, loss, loss);
         sql.update("DELETE FROM mutable_orders WHERE sequence > ? AND " + LOST_ORDERS, kept.sequence(), loss);
+        if (sql.call(Schema::omitsOrders)) {
+            // These orders have lost the first of their executions that was stored.
+            sql.update("DELETE FROM mutable_orders WHERE " + LOST_ORDERS
+                + " AND NOT EXISTS (SELECT 1 FROM executions e WHERE e.order_id = mutable_orders.order_id)", loss);
+        }
         sql.executeFor("UPDATE mutable_orders SET updated_ns = e.time_ns, "
             + Table.ORDER_STATE.replaceAll("\\w+", "$0 = e.$0") + " FROM (SELECT *, ROW_NUMBER() OVER (PARTITION BY"
             + " order_id ORDER BY sequence DESC, ordinal DESC) AS age FROM executions WHERE order_id IN (?)) e"

@@ -52,6 +52,11 @@ final class RowBatch {
         return ordinals[table.ordinal()]++;
     }
 
+    /** Leaves an ordinal unused. */
+    void skip(final Table table) {
+        ordinals[table.ordinal()]++;
+    }
+
     /** Adds a row that begins with the sequence, the ordinal and the time. */
     void addNumbered(final Table table, final Object... values) {
         add(table, join(new Object[] {sequence, ordinal(table), timeNs}, values));
@@ -75,11 +80,12 @@ final class RowBatch {
         return checksums.size();
     }
 
-    void write(final Sql sql) {
+    void flush(final Sql sql, final List<Runnable> writes) {
         final ByteBuffer packed = ByteBuffer.allocate(Long.BYTES * checksums.size());
         checksums.forEachOrderedLong(packed::putLong);
-        sql.update("INSERT INTO history_checksums VALUES (?, ?)", sequence, packed.array());
-        rows.forEach(sql::write);
+        final long last = sequence;
+        writes.add(() -> sql.update("INSERT INTO history_checksums VALUES (?, ?)", last, packed.array()));
+        rows.forEach((table, values) -> writes.add(() -> sql.write(table, values)));
         rows.clear();
         checksums.clear();
         size = 0;

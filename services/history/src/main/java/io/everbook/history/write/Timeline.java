@@ -62,7 +62,7 @@ public final class Timeline {
         return isClaimed;
     }
 
-    /** Returns the committed position. */
+    /** Returns the position of the last commit, which may still be running. */
     public Position position() {
         return position;
     }
@@ -167,14 +167,21 @@ public final class Timeline {
 
     /** Commits changes together with a new position, unless anybody else has changed the position. */
     void commit(final Position next, final Runnable changes) {
-        sql.transaction(() -> {
+        advance(next, changes).run();
+    }
+
+    /** Moves the position, and returns the transaction that does so in the database. A failure ends this timeline. */
+    Runnable advance(final Position next, final Runnable changes) {
+        final Position before = position;
+        final long claimed = writer;
+        position = next;
+        return () -> sql.transaction(() -> {
             if (sql.update("UPDATE history_position SET sequence = ?, checksum = ?, generation = ?, time_ns = ?"
                 + " WHERE sequence = ? AND checksum = ? AND writer = ?", next.sequence(), next.checksum(),
-                next.generation(), next.timeNs(), position.sequence(), position.checksum(), writer) != 1) {
+                next.generation(), next.timeNs(), before.sequence(), before.checksum(), claimed) != 1) {
                 throw new RestartException(CHANGED);
             }
             changes.run();
         });
-        position = next;
     }
 }

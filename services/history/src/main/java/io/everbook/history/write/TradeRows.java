@@ -12,6 +12,7 @@ import org.agrona.collections.IntHashSet;
 
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -61,12 +62,13 @@ final class TradeRows {
         }
     }
 
-    /** Must follow the batch, in its transaction. */
-    void flush(final Sql sql) {
-        firstTrades.forEach((instrument, id) -> sql.update("INSERT INTO history_first_trades VALUES (?, ?, ?)"
-            + " ON CONFLICT DO NOTHING", instrument, partition.firstSequence(), id));
+    /** These statements must follow those of the batch. */
+    void flush(final Sql sql, final List<Runnable> writes) {
+        final long first = partition.firstSequence();
+        firstTrades.forEach((instrument, id) -> writes.add(() -> sql.update(
+            "INSERT INTO history_first_trades VALUES (?, ?, ?) ON CONFLICT DO NOTHING", instrument, first, id)));
         firstTrades.clear();
-        corrected.forEach(trade -> trade.update(sql));
+        corrected.forEach(trade -> writes.add(() -> trade.update(sql)));
         corrected.clear();
     }
 }

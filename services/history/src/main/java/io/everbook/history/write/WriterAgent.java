@@ -20,11 +20,16 @@ import java.util.function.Consumer;
 /**
  * Runs the writer's duty cycle for the life of one connection. After any failure the agent is discarded with all its
  * state, and the next one starts from the database's position. A commit with an unknown outcome needs no more.
+ *
+ * <p>A batch is committed on another thread while the next one is encoded.
  */
 public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
     private static final int BATCH_ROWS = 131_072;
     private static final long MIN_COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_COMMIT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Larger batches cost less per row, so the writer pauses for this many times as long as its last commit. */
+    private static final int PAUSE_FACTOR = 3;
+    private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Sql sql;
@@ -34,7 +39,7 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
     private final Progress progress;
     private final Consumer<String> messages;
     private final OrderDescriptions descriptions;
-    private final long partitionRecords;
+    private final Settings settings;
     private CheckpointWriter checkpoints;
     /** Null while the records are those that the database already has. */
     private RecordRows rows;
@@ -43,14 +48,19 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
     private Position last;
     private Decision decision;
     private long firstAfterGap;
-    private long committedNs = System.nanoTime();
+    private volatile long committedNs = System.nanoTime();
+    private volatile long pauseNs = MIN_COMMIT_INTERVAL_NS;
     private long checkedNs = committedNs;
-    private boolean hasCaughtUp;
+    private volatile boolean hasCaughtUp;
+
+    /** The size of new partitions, and whether orders without a fill are left out. */
+    public record Settings(long partitionRecords, boolean omitsUnfilled) {
+    }
 
     public WriterAgent(
         final Sql sql, final Timeline timeline, final ExchangeView exchange, final RecordSource source,
-        final Progress progress, final Consumer<String> messages, final long partitionRecords) {
-        this.partitionRecords = partitionRecords;
+        final Progress progress, final Consumer<String> messages, final Settings settings) {
+        this.settings = settings;
         this.sql = sql;
         this.timeline = timeline;
         this.exchange = exchange;
@@ -78,19 +88,21 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
         if (isIdle && source.knowsEnd()) {
             timeline.onEndOfJournal(exchange);
         }
-        if (isIdle && isCommitted()) {
-            onIdle();
+        final boolean isCommitting = sql.isBusy();
+        if (!isCommitting && isHandedOver()) {
+            if (isIdle) {
+                onIdle();
+            }
+            progress.onVerified(exchange.sequence());
+            hasCaughtUp = hasCaughtUp || source.isCaughtUp();
         }
-        if (System.nanoTime() - committedNs >= (isIdle ? MIN_COMMIT_INTERVAL_NS : MAX_COMMIT_INTERVAL_NS)
-            || isBatchFull()) {
+        if (isBatchFull() || !isCommitting
+            && System.nanoTime() - committedNs >= (isIdle ? pauseNs : MAX_COMMIT_INTERVAL_NS)) {
             commit();
         }
-        if (isCommitted()) {
-            progress.onVerified(exchange.sequence());
-            hasCaughtUp |= source.isCaughtUp();
-            if (exchange.canSave()) {
-                checkpoints.poll(System.nanoTime());
-            }
+        // A restart skips a checkpoint whose commit has failed.
+        if (isHandedOver() && exchange.canSave()) {
+            checkpoints.poll(System.nanoTime());
         }
         return work;
     }
@@ -109,7 +121,8 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
         return hasCaughtUp;
     }
 
-    private boolean isCommitted() {
+    /** Whether the last commit, which may still be running, reaches the last record. */
+    private boolean isHandedOver() {
         return exchange.sequence() == timeline.position().sequence()
             && exchange.chain() == timeline.position().checksum();
     }
@@ -124,14 +137,15 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
             if (!timeline.isNew(record, exchange)) {
                 return;
             }
-            rows = new RecordRows(sql, exchange, descriptions);
+            rows = new RecordRows(
+                sql, exchange, descriptions, new UnfilledOrders(sql, settings.omitsUnfilled(), record.sequence()));
             recordGaps(record);
         }
         if (partition == null || record.sequence() > partition.lastSequence()) {
             commit();
             final Position stored = timeline.position();
             timeline.commit(stored, () -> {
-                partition = Partition.open(sql, record.sequence(), partitionRecords, stored.timeNs());
+                partition = Partition.open(sql, record.sequence(), settings.partitionRecords(), stored.timeNs());
                 rows.onNewPartition(partition);
             });
         }
@@ -196,15 +210,24 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
 
     private void commit() {
         if (rows != null && rows.batch().records() > 0) {
-            progress.onCommitted(last, rows.commit(timeline, last));
-            committedNs = System.nanoTime();
+            final Position position = last;
+            final boolean reachesEnd = position.sequence() == exchange.sequence() && source.isCaughtUp();
+            final long startNs = System.nanoTime();
+            rows.commit(timeline, position, count -> {
+                progress.onCommitted(position, count);
+                committedNs = System.nanoTime();
+                pauseNs =
+                    Math.max(MIN_COMMIT_INTERVAL_NS, Math.min(PAUSE_FACTOR * (committedNs - startNs), MAX_PAUSE_NS));
+                hasCaughtUp = hasCaughtUp || reachesEnd;
+            });
         }
     }
 
     /** Commits what has been read, and takes a last checkpoint. */
     public void finish() {
         commit();
-        if (isCommitted()) {
+        sql.await();
+        if (isHandedOver()) {
             checkpoints.close();
         }
     }
@@ -212,6 +235,7 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
     @Override
     public void close() {
         source.close();
+        sql.stop();
         if (checkpoints != null) {
             checkpoints.awaitWritten();
         }
