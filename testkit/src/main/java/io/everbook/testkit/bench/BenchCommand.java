@@ -3,6 +3,7 @@ package io.everbook.testkit.bench;
 import io.everbook.testkit.bench.cluster.ClusterCommand;
 import io.everbook.testkit.bench.cluster.FailoverCommand;
 import io.everbook.testkit.bench.cluster.ReplicationCommand;
+import io.everbook.testkit.bench.cluster.VenueBenchCommand;
 import io.everbook.testkit.bench.engine.EngineBenchCommand;
 import io.everbook.testkit.bench.engine.PipelineBenchCommand;
 import io.everbook.testkit.bench.exchange.ExchangeBenchCommand;
@@ -26,7 +27,8 @@ import picocli.CommandLine.Spec;
         ClusterCommand.class, EngineBenchCommand.class,
         ExchangeBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class,
         HistoryBenchCommand.class, JournalBenchCommand.class, OpeningBenchCommand.class, PipelineBenchCommand.class,
-        ReplicationCommand.class, ReconcileBenchCommand.class, ScaleCommand.class, SnapshotCommand.class})
+        ReplicationCommand.class, ReconcileBenchCommand.class, ScaleCommand.class, SnapshotCommand.class,
+        VenueBenchCommand.class})
 public final class BenchCommand implements Runnable {
     @Spec
     private CommandSpec spec;

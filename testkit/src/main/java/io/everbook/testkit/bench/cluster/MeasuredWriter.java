@@ -39,9 +39,24 @@ final class MeasuredWriter implements AutoCloseable {
         emptyBytes = number(SIZE);
     }
 
+    /** Starts the writer with further settings, in place of one that is running. */
+    void start(final JavaCommand build, final String... lines) {
+        kill();
+        pids.put("writer", process.start(build, lines));
+    }
+
+    Map<String, Long> pids() {
+        return pids;
+    }
+
+    /** Returns the growth of the database. */
+    long bytes() {
+        return number(SIZE) - emptyBytes;
+    }
+
     /** Starts the writer, and returns when it has stored a journal. */
     ReaderRate store(final JavaCommand build, final long records) {
-        pids.put("writer", process.start(build));
+        start(build);
         return ReaderRate.measure(this::sequence, records, pids);
     }
 
@@ -63,7 +78,7 @@ final class MeasuredWriter implements AutoCloseable {
             row.getDouble(2) / records, row.getString(1))), "SELECT COALESCE(pg_partition_root(oid), oid::regclass),"
             + " SUM(pg_table_size(oid)) FROM pg_class WHERE relnamespace = 'public'::regnamespace"
             + " AND pg_table_size(oid) > 65536 GROUP BY 1 ORDER BY 2 DESC");
-        return (double) (number(SIZE) - emptyBytes) / records;
+        return (double) bytes() / records;
     }
 
     /** Returns a query for each documented table: its name, its count of rows, and a hash that ignores their order. */

@@ -62,7 +62,6 @@ final class SpotCustomers implements LoadSession, JournalListener {
     private long submitted;
     private long answered;
     private long sequence;
-    private long bytes;
 
     /** Starts to connect with a gateway's key. The client stores the sites' snapshot in the file. */
     SpotCustomers(final ClientConfig config, final Path snapshot) {
@@ -90,6 +89,11 @@ final class SpotCustomers implements LoadSession, JournalListener {
             .collect(Collectors.joining("\n"));
     }
 
+    /** Returns a tenth of the participants, as a setting of a gateway. */
+    static String firstTenth() {
+        return FIRST_ID + "-" + (FIRST_ID + COUNT / 10 - 1);
+    }
+
     private static IntStream instruments() {
         return IntStream.range(0, FlowInstruments.GENERATED).map(i -> FlowInstruments.GENERATED_FIRST + i);
     }
@@ -99,9 +103,9 @@ final class SpotCustomers implements LoadSession, JournalListener {
         return sequence;
     }
 
-    /** The mean length of a record, as readers receive it. */
+    /** The bytes that the leader has sent for each record. */
     long bytesPerRecord() {
-        return bytes / sequence;
+        return client.liveBytes() / sequence;
     }
 
     /** The number of times that the sessions had to log on. */
@@ -174,7 +178,6 @@ final class SpotCustomers implements LoadSession, JournalListener {
     public void onRecord(final DirectBuffer buffer, final int offset, final int length) {
         record.wrap(buffer, offset, length);
         sequence = record.sequence();
-        bytes += length;
         command.wrap(record.buffer(), record.commandOffset() + MessageHeaderDecoder.ENCODED_LENGTH);
         if (command.session() < FIRST_ID) {
             return;

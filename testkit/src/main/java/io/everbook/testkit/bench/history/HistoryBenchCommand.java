@@ -35,7 +35,8 @@ public final class HistoryBenchCommand implements Callable<Integer> {
     private Report report;
 
     @Option(names = "--only", paramLabel = "PART",
-        description = "Run only one part: writer, which includes the gateway, or pages.")
+        description = "Run only one part: writer or pages. The writer's figures for the sites and a gateway are"
+            + " deprecated: use 'bench venue'.")
     private String only;
 
     @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "15",
