@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class WriterLibrariesTest {
     @Test
-    @Tag(Suite.MEDIUM)
+    @Tag(Suite.SYSTEM)
     void shouldWriteWithoutNettyAndQuickFix(@TempDir final Path directory) throws Exception {
         final List<String> all = List.of(System.getProperty("java.class.path").split(File.pathSeparator));
         final List<String> lean = all.stream().filter(jar -> !jar.matches(".*(netty|quickfixj).*")).toList();

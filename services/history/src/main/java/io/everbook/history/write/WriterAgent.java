@@ -94,7 +94,7 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
                 onIdle();
             }
             progress.onVerified(exchange.sequence());
-            hasCaughtUp = hasCaughtUp || source.isCaughtUp();
+            onStored(source.isCaughtUp());
         }
         if (isBatchFull() || !isCommitting
             && System.nanoTime() - committedNs >= (isIdle ? pauseNs : MAX_COMMIT_INTERVAL_NS)) {
@@ -218,8 +218,14 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
                 committedNs = System.nanoTime();
                 pauseNs =
                     Math.max(MIN_COMMIT_INTERVAL_NS, Math.min(PAUSE_FACTOR * (committedNs - startNs), MAX_PAUSE_NS));
-                hasCaughtUp = hasCaughtUp || reachesEnd;
+                onStored(reachesEnd);
             });
+        }
+    }
+
+    private void onStored(final boolean isEndOfJournal) {
+        if (isEndOfJournal) {
+            hasCaughtUp = true;
         }
     }
 
