@@ -72,7 +72,7 @@ class ModulesTest {
     @ArchTest
     static final LayeredArchitecture PACKAGES_POINT_ONE_WAY = layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
-        .layer("api").definedBy("io.everbook.api..", "io.everbook.protocol..")
+        .layer("api").definedBy("io.everbook.api..", "io.everbook.protocol..", "io.everbook.format")
         .layer("engine").definedBy("io.everbook.engine..")
         .layer("perpetuals").definedBy("io.everbook.perpetuals..")
         .layer("journal").definedBy("io.everbook.journal..")
@@ -124,10 +124,10 @@ class ModulesTest {
             "io.everbook.feed..", "io.everbook.files", "io.everbook.logging", "io.everbook.api..", "io.everbook.orders",
             "io.everbook.protocol", "org.agrona..", "java..");
 
+    /** Padding removes the annotation, so one that remains has no effect. */
     @ArchTest
-    static final ArchRule ONLY_PADDED_PACKAGES_FORBID_INLINING = methods().that().areAnnotatedWith(NotInlined.class)
-        .should().beDeclaredInClassesThat()
-        .resideInAnyPackage("io.everbook.engine..", "io.everbook.embedded..", "io.everbook.journal..");
+    static final ArchRule EVERY_METHOD_THAT_FORBIDS_INLINING_IS_PADDED =
+        methods().should().notBeAnnotatedWith(NotInlined.class);
 
     @ArchTest
     static final ArchRule THE_HISTORY_WRITER_NEEDS_NO_PROTOCOL_LIBRARY = noClasses()
@@ -146,7 +146,7 @@ class ModulesTest {
     @ArchTest
     static final ArchRule ONLY_ONE_PACKAGE_OF_THE_REPLICATION_MODULES_USES_REFLECTION = noClasses()
         .that().resideOutsideOfPackages(
-            "io.everbook.site.aeron", "io.everbook.api..", "io.everbook.engine..",
+            "io.everbook.site.aeron", "io.everbook.api..", "io.everbook.format", "io.everbook.engine..",
             "io.everbook.embedded..", "io.everbook.journal..", "io.everbook.outcome..", "io.everbook.testing..",
             "io.everbook.testkit.patch", "io.everbook.testkit.verify.simulation")
         .should().dependOnClassesThat().haveNameMatching(
