@@ -42,7 +42,9 @@ public final class Xxh64 {
      */
     public static long hash(final DirectBuffer buffer, final int offset, final int length, final long seed) {
         buffer.boundsCheck(offset, length);
-        return hash(buffer.byteArray(), buffer.addressOffset() + offset, length, seed);
+        final long address = buffer.addressOffset() + offset;
+        return buffer.byteArray() == null
+            ? hash(address, length, seed) : hash(buffer.byteArray(), address, length, seed);
     }
 
     /**
@@ -54,7 +56,8 @@ public final class Xxh64 {
      * @return the hash.
      */
     public static long hash(final long address, final int length, final long seed) {
-        return hash(null, address, length, seed);
+        return length >= STRIPE && (length & Long.BYTES - 1) == 0
+            ? hashWords(address, length, seed) : hash(null, address, length, seed);
     }
 
     /** Reads without bounds checks, because the caller is responsible for the whole range. */
@@ -69,18 +72,32 @@ public final class Xxh64 {
         long hash = before;
         long position = stripesEnd;
         while (position + Long.BYTES <= end) {
-            hash ^= round(0, longAt(array, position));
-            hash = Long.rotateLeft(hash, 27) * PRIME_1 + PRIME_4;
+            hash = mix(hash, longAt(array, position));
             position += Long.BYTES;
         }
         return avalanche(tail(array, position, end, hash));
     }
 
-    /**
-     * The loop is unrolled. That also makes the method too long to be inlined, so that its lanes stay in
-     * registers whatever the caller keeps there.
-     */
     private static long stripes(final byte[] array, final long from, final long end, final long seed) {
+        long v1 = seed + PRIME_1 + PRIME_2;
+        long v2 = seed + PRIME_2;
+        long v3 = seed;
+        long v4 = seed - PRIME_1;
+        for (long at = from; at != end; at += STRIPE) {
+            v1 = round(v1, longAt(array, at));
+            v2 = round(v2, longAt(array, at + 8));
+            v3 = round(v3, longAt(array, at + 16));
+            v4 = round(v4, longAt(array, at + 24));
+        }
+        return converge(v1, v2, v3, v4);
+    }
+
+    /**
+     * Hashes whole words off the heap, as every record has them. The loop is unrolled. That also makes the method too
+     * long to be inlined, so that its lanes stay in registers whatever the caller keeps there.
+     */
+    private static long hashWords(final long from, final int length, final long seed) {
+        final long end = from + (length & -STRIPE);
         long v1 = seed + PRIME_1 + PRIME_2;
         long v2 = seed + PRIME_2;
         long v3 = seed;
@@ -88,26 +105,30 @@ public final class Xxh64 {
         final long first = PRIMES[0];
         final long second = PRIMES[1];
         for (long at = from; at != end; at += 3 * STRIPE) {
-            v1 = Long.rotateLeft(v1 + longAt(array, at) * second, 31) * first;
-            v2 = Long.rotateLeft(v2 + longAt(array, at + 8) * second, 31) * first;
-            v3 = Long.rotateLeft(v3 + longAt(array, at + 16) * second, 31) * first;
-            v4 = Long.rotateLeft(v4 + longAt(array, at + 24) * second, 31) * first;
+            v1 = Long.rotateLeft(v1 + longAt(null, at) * second, 31) * first;
+            v2 = Long.rotateLeft(v2 + longAt(null, at + 8) * second, 31) * first;
+            v3 = Long.rotateLeft(v3 + longAt(null, at + 16) * second, 31) * first;
+            v4 = Long.rotateLeft(v4 + longAt(null, at + 24) * second, 31) * first;
             if (at + STRIPE == end) {
                 break;
             }
-            v1 = Long.rotateLeft(v1 + longAt(array, at + 32) * second, 31) * first;
-            v2 = Long.rotateLeft(v2 + longAt(array, at + 40) * second, 31) * first;
-            v3 = Long.rotateLeft(v3 + longAt(array, at + 48) * second, 31) * first;
-            v4 = Long.rotateLeft(v4 + longAt(array, at + 56) * second, 31) * first;
+            v1 = Long.rotateLeft(v1 + longAt(null, at + 32) * second, 31) * first;
+            v2 = Long.rotateLeft(v2 + longAt(null, at + 40) * second, 31) * first;
+            v3 = Long.rotateLeft(v3 + longAt(null, at + 48) * second, 31) * first;
+            v4 = Long.rotateLeft(v4 + longAt(null, at + 56) * second, 31) * first;
             if (at + 2 * STRIPE == end) {
                 break;
             }
-            v1 = Long.rotateLeft(v1 + longAt(array, at + 64) * second, 31) * first;
-            v2 = Long.rotateLeft(v2 + longAt(array, at + 72) * second, 31) * first;
-            v3 = Long.rotateLeft(v3 + longAt(array, at + 80) * second, 31) * first;
-            v4 = Long.rotateLeft(v4 + longAt(array, at + 88) * second, 31) * first;
+            v1 = Long.rotateLeft(v1 + longAt(null, at + 64) * second, 31) * first;
+            v2 = Long.rotateLeft(v2 + longAt(null, at + 72) * second, 31) * first;
+            v3 = Long.rotateLeft(v3 + longAt(null, at + 80) * second, 31) * first;
+            v4 = Long.rotateLeft(v4 + longAt(null, at + 88) * second, 31) * first;
         }
-        return converge(v1, v2, v3, v4);
+        long hash = converge(v1, v2, v3, v4) + length;
+        if ((length & 2 * Long.BYTES) != 0) {
+            hash = mix(mix(hash, longAt(null, end)), longAt(null, end + Long.BYTES));
+        }
+        return avalanche((length & Long.BYTES) == 0 ? hash : mix(hash, longAt(null, from + length - Long.BYTES)));
     }
 
     private static long converge(final long v1, final long v2, final long v3, final long v4) {
@@ -146,6 +167,10 @@ public final class Xxh64 {
 
     private static long round(final long accumulator, final long lane) {
         return Long.rotateLeft(accumulator + lane * PRIME_2, 31) * PRIME_1;
+    }
+
+    private static long mix(final long hash, final long word) {
+        return Long.rotateLeft(hash ^ round(0, word), 27) * PRIME_1 + PRIME_4;
     }
 
     private static long merge(final long hash, final long accumulator) {

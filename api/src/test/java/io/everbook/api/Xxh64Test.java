@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
@@ -54,6 +55,18 @@ class Xxh64Test {
                 stream.update(bytes, split, length - split);
                 assertThat(stream.getValue()).isEqualTo(Xxh64.hash(new UnsafeBuffer(bytes), 0, length, 0));
             }
+        }
+    }
+
+    @Test
+    void shouldHashOffTheHeapAsOnItAtEveryLength() {
+        final byte[] bytes = new byte[300];
+        new Random(2).nextBytes(bytes);
+        final UnsafeBuffer direct = new UnsafeBuffer(ByteBuffer.allocateDirect(bytes.length));
+        direct.putBytes(0, bytes);
+        for (int length = 0; length <= bytes.length; length++) {
+            assertThat(Xxh64.hash(direct, 0, length, length)).as("%d bytes", length)
+                .isEqualTo(Xxh64.hash(new UnsafeBuffer(bytes), 0, length, length));
         }
     }
 

@@ -9,6 +9,7 @@ import io.everbook.api.TradingSession;
 final class EmbeddedSession implements TradingSession {
     private final ExchangeOperations operations;
     private final EventListener listener;
+    private final long wanted;
     private final int session;
     private final long connection;
     private final int window;
@@ -26,6 +27,7 @@ final class EmbeddedSession implements TradingSession {
         final long lastCommandNumber) {
         this.operations = operations;
         this.listener = listener;
+        wanted = WantedEvents.of(listener);
         this.session = session;
         this.connection = connection;
         this.window = window;
@@ -38,6 +40,11 @@ final class EmbeddedSession implements TradingSession {
 
     EventListener listener() {
         return listener;
+    }
+
+    /** Whether the listener may do anything with an event. */
+    boolean wants(final int templateId) {
+        return WantedEvents.includes(wanted, templateId);
     }
 
     boolean hasSubmitter() {

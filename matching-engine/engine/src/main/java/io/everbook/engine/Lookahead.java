@@ -131,7 +131,8 @@ public final class Lookahead {
     }
 
     /**
-     * Starts to fetch the first thing that a single command needs, for a caller that has other work to do first.
+     * Starts to fetch what a single command will wait for longest, for a caller that has other work to do first. That
+     * is the bucket of a new order's client id, and otherwise the row of the order that the command names.
      *
      * @param command the off-heap address of a complete command.
      */
@@ -140,9 +141,14 @@ public final class Lookahead {
         final int template = LittleEndian.getUnsignedShort(command + MessageHeaderDecoder.templateIdEncodingOffset());
         if (isPlain(template)) {
             final long name = block + nameOffset(existing(template));
-            orders.touch(Orders.nameHash(
+            final int hash = Orders.nameHash(
                 sessions.slotOf(LittleEndian.getInt(block + CommandHeaderDecoder.sessionEncodingOffset())),
-                LittleEndian.getLong(name), LittleEndian.getLong(name + Long.BYTES)));
+                LittleEndian.getLong(name), LittleEndian.getLong(name + Long.BYTES));
+            if (template == NewOrderDecoder.TEMPLATE_ID) {
+                orders.touch(hash);
+            } else {
+                slab.touch(orders.guess(hash));
+            }
         }
     }
 

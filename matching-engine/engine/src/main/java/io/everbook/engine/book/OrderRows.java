@@ -1,5 +1,9 @@
 package io.everbook.engine.book;
 
+import org.agrona.UnsafeApi;
+
+import java.nio.ByteOrder;
+
 import static io.everbook.engine.book.OrderRow.ENTRY;
 import static io.everbook.engine.book.OrderRow.MASK_24;
 import static io.everbook.engine.book.OrderRow.SIDE_SHIFT;
@@ -47,6 +51,7 @@ public abstract class OrderRows extends OffHeapTable {
     private static final int ROW_SHIFT = Integer.numberOfTrailingZeros(OrderRow.LENGTH);
     private static final int NEXT = 0;
     private static final int PREVIOUS = 4;
+    private static final int HIGHEST_BYTE = ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN ? Long.BYTES - 1 : 0;
 
     private final Links links;
     /** Keeps the compiler from removing the loads of {@link #loadAhead}. */
@@ -99,6 +104,16 @@ public abstract class OrderRows extends OffHeapTable {
     public final void loadAhead(final int slot) {
         final long row = at(slot);
         loaded += OrderRow.price(row) + OrderRow.funds(row, 0) + next(slot);
+    }
+
+    /**
+     * Starts to fetch both lines of a row without waiting for them, as {@link ClientOrderSegment#touch} does. It writes
+     * the highest bytes of the two numbers, which are always 0, so a snapshot need not save the row first.
+     */
+    public final void touch(final int slot) {
+        final long row = at(slot);
+        UnsafeApi.putByte(row + OrderRow.NUMBER + HIGHEST_BYTE, (byte) 0);
+        UnsafeApi.putByte(row + ENTRY + HIGHEST_BYTE, (byte) 0);
     }
 
     /** {@return the number of a slot's current or last order} */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 
 /**
  * The process behind {@code everbook verify --engine}: the engine against the reference on random commands, on every
@@ -22,6 +23,8 @@ public final class EngineVerification {
     private static final int SLICED_SHARE = 4;
     /** Each world is followed by one with wallet services, a fifth as long. */
     private static final int WALLETS_SHARE = 5;
+    /** A world with positions is followed by another, half as long, because their rules need many steps in a row. */
+    private static final int POSITIONS_SHARE = 2;
     private static final int PROGRESS_MS = 500;
     /** So many commands meet everything a thousand times, each legal way to enter an order a hundred times. */
     private static final long WHOLE_RUN = 20_000_000;
@@ -92,6 +95,10 @@ public final class EngineVerification {
                 if (found == null) {
                     found = play(campaign, ~worldSeed, size / WALLETS_SHARE, others);
                 }
+                if (found == null && !hostile && hasPositions(worldSeed)) {
+                    found = campaign.run(LongStream.iterate(worldSeed + 1, next -> next + 1)
+                        .filter(EngineVerification::hasPositions).findFirst().orElseThrow(), size / POSITIONS_SHARE);
+                }
                 if (found != null) {
                     failure.compareAndSet(null, found);
                 }
@@ -104,6 +111,10 @@ public final class EngineVerification {
             tally.addAll(campaign.tally());
             tally.addAll(others);
         }
+    }
+
+    private static boolean hasPositions(final long worldSeed) {
+        return CommandGenerator.limitsOf(worldSeed).positions();
     }
 
     private Object play(final Campaign campaign, final long worldSeed, final int size, final Tally others) {
