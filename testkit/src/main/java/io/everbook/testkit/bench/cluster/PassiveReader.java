@@ -1,5 +1,6 @@
 package io.everbook.testkit.bench.cluster;
 
+import io.everbook.api.EverbookException;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.JournalClient;
 import io.everbook.client.ResumingJournalListener;
@@ -10,6 +11,7 @@ import org.agrona.concurrent.AgentRunner;
 
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** Receives the sites' records on a thread of its own, and does nothing with them. */
 final class PassiveReader implements Agent, ResumingJournalListener, AutoCloseable {
@@ -17,23 +19,30 @@ final class PassiveReader implements Agent, ResumingJournalListener, AutoCloseab
     private final JournalClient client;
     private final AgentRunner runner;
     private final long first;
+    private final Consumer<String> warnings;
+    private volatile Throwable failure;
 
     /** Starts to read at a sequence. The client stores the sites' snapshot in the file. */
-    PassiveReader(final ClientConfig config, final Path snapshot, final long first) {
+    PassiveReader(final ClientConfig config, final Path snapshot, final long first, final Consumer<String> warnings) {
+        this.warnings = warnings;
         this.first = first;
         sequence.set(first - 1);
         client = new JournalClient(config, snapshot, this);
-        runner = new AgentRunner(LoadDriver.backoff(), Throwable::printStackTrace, null, this);
+        runner = new AgentRunner(LoadDriver.backoff(), cause -> failure = cause, null, this);
         AgentRunner.startOnThread(runner);
     }
 
+    /** Returns the last record received, or throws if the reader has failed, which would otherwise look like lag. */
     long sequence() {
+        if (failure != null) {
+            throw new EverbookException("the second reader has failed: " + failure, failure);
+        }
         return sequence.get();
     }
 
     @Override
     public int doWork() {
-        return client.poll();
+        return failure == null ? client.poll() : 0;
     }
 
     @Override
@@ -75,6 +84,7 @@ final class PassiveReader implements Agent, ResumingJournalListener, AutoCloseab
 
     @Override
     public void onTrouble(final String reason) {
+        warnings.accept("the second reader: " + reason);
     }
 
     @Override

@@ -35,7 +35,8 @@ public final class VenueBenchCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "30",
+    /** A gateway's checkpoint takes seconds of CPU time about every two minutes, which a shorter run hits or misses. */
+    @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "120",
         description = "Duration of each measurement (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
@@ -91,7 +92,7 @@ public final class VenueBenchCommand implements Callable<Integer> {
         report.line("%n%-40s %12s  %s", build, "commands/s", "CPU microseconds per command");
         describe(figures, "full", "with the full history", result.full());
         describe(figures, "fills", "storing only orders with a fill", result.fills());
-        describe(figures, "group", "and a gateway for a tenth", result.group());
+        describe(figures, "group", "the same, gateway for 10 % of sessions", result.group());
         describe(figures, "sites", "three sites with two readers", result.sites());
         report.line("  A command takes %d bytes in the full history, and %d on the way to each reader.",
             result.databaseBytes(), result.sentBytes());
@@ -119,7 +120,7 @@ public final class VenueBenchCommand implements Callable<Integer> {
         ratio("rateRatio", "rate with the full history", own.full().perSecond(), other.full().perSecond());
         ratio("sitesRateRatio", "rate of three sites with two readers", own.sites().perSecond(),
             other.sites().perSecond());
-        ratio("groupCpuRatio", "CPU time of a gateway for a tenth", own.group().cpuUs().get(VenueRun.GATEWAY),
+        ratio("groupCpuRatio", "CPU time, gateway for 10 % of sessions", own.group().cpuUs().get(VenueRun.GATEWAY),
             other.full().cpuUs().get(VenueRun.GATEWAY));
     }
 

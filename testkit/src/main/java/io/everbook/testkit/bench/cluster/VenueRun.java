@@ -116,8 +116,8 @@ final class VenueRun {
 
     /** The load generator is the first reader. */
     private Cost measureSites(final LoadDriver driver, final long sequence) {
-        try (PassiveReader second = new PassiveReader(
-            key.client().aeron(driver.aeron()), rig.workspace().disk().resolve("second snapshot"), sequence)) {
+        try (PassiveReader second = new PassiveReader(key.client().aeron(driver.aeron()),
+            rig.workspace().disk().resolve("second snapshot"), sequence, progress)) {
             return measure("three sites with two readers", List.of(new Reader(second::sequence, GATEWAY_LAG_SECONDS)),
                 sitePids(), Double.MAX_VALUE);
         }
