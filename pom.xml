@@ -82,6 +82,7 @@
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <quickfixj.version>3.0.0</quickfixj.version>
+    <nassau.version>1.0.0</nassau.version>
     <netty.version>4.2.21.Final</netty.version>
     <prometheus.version>1.10.0</prometheus.version>
     <gson.version>2.15.0</gson.version>
@@ -255,6 +256,11 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.paritytrading.nassau</groupId>
+        <artifactId>nassau-core</artifactId>
+        <version>${nassau.version}</version>
       </dependency>
       <dependency>
         <groupId>org.quickfixj</groupId>

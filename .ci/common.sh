@@ -75,6 +75,8 @@ install_tools() {
     command -v wireguard-go >/dev/null || packages+=(wireguard-go)
     command -v curl >/dev/null || packages+=(curl)
     command -v openssl >/dev/null || packages+=(openssl)
+    command -v g++ >/dev/null && [[ -r /usr/include/openssl/evp.h ]] || packages+=(g++ libssl-dev)
+    command -v tshark >/dev/null || packages+=(tshark)
     command -v chromium >/dev/null || packages+=(chromium)
     command -v promtool >/dev/null || packages+=(prometheus)
     [[ -x /usr/sbin/nginx && -e /usr/lib/nginx/modules/ngx_stream_module.so ]] || packages+=(nginx-light libnginx-mod-stream)

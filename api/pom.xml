@@ -97,7 +97,7 @@
             </goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC src/build/GenerateMessages.java src/main/sbe/everbook.xml target/generated-sources/messages</commandlineArgs>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC src/build/GenerateMessages.java src/main/sbe/everbook.xml target/generated-sources/messages target/classes/everbook-customers.xml</commandlineArgs>
             </configuration>
           </execution>
           <execution>

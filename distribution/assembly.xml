@@ -38,6 +38,15 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
+      <directory>${distribution.root}/api/target/classes</directory>
+      <outputDirectory>schema</outputDirectory>
+      <includes>
+        <include>everbook-customers.xml</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
       <directory>${distribution.root}</directory>
       <outputDirectory/>
       <includes>

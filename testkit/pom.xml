@@ -76,6 +76,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The independent SoupBinTCP client of the scenario binary-failover. -->
+    <dependency>
+      <groupId>com.paritytrading.nassau</groupId>
+      <artifactId>nassau-core</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>

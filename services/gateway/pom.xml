@@ -55,6 +55,12 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
+    <!-- Generates the C++ codecs of the binary example. -->
+    <dependency>
+      <groupId>uk.co.real-logic</groupId>
+      <artifactId>sbe-tool</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

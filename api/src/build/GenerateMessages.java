@@ -4,6 +4,7 @@ import org.w3c.dom.NodeList;
 import org.w3c.dom.ProcessingInstruction;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.transform.TransformerException;
+import javax.xml.transform.TransformerFactory;
+import javax.xml.transform.dom.DOMSource;
+import javax.xml.transform.stream.StreamResult;
 
 /**
  * A build step: generates the table of templates, the event dispatcher, the simple command classes and the accessors of
@@ -25,7 +30,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 public final class GenerateMessages {
     private static final int LAST_COMMAND_ID = 999;
     private static final Pattern FACT = Pattern.compile("logicVersion=\\d+|unnumbered|memo|replicated|outsideEngine"
-        + "|generateClass|response=\\w+|(default|name)\\.\\w+=\\w+");
+        + "|customers|generateClass|response=\\w+|(default|name)\\.\\w+=\\w+");
     private static final Pattern PADDING = Pattern.compile("pad\\d");
     private static final Pattern CODEC = Pattern.compile("\\b[A-Z]\\w+(En|De)coder\\b");
     /** The placeholders are the decoders, the cases of the outer switch, and the methods that those call. */
@@ -144,15 +149,17 @@ public final class GenerateMessages {
         events = messages.stream().filter(message -> message.id >= 100 && message.id < 200).toList();
     }
 
-    /** The arguments are the schema and the directory for the sources. */
+    /** The arguments are the schema, the directory for the sources, and the file for the customers' schema. */
     public static void main(final String[] args) throws Exception {
         final GenerateMessages generator = new GenerateMessages(DocumentBuilderFactory.newInstance()
             .newDocumentBuilder().parse(Path.of(args[0]).toFile()).getDocumentElement());
         generator.addTemplates();
         generator.addDispatcher();
         generator.addNamedFields();
+        generator.addCustomerCommands();
         generator.commands.stream().filter(command -> command.is("generateClass")).forEach(generator::addCommand);
         generator.write(Path.of(args[1], "io/everbook/api"));
+        generator.writeCustomerSchema(Path.of(args[2]));
     }
 
     private static Message message(final Element element) {
@@ -213,6 +220,79 @@ public final class GenerateMessages {
         return "\n        new Template(%s, %s, %sBLOCK_LENGTH, %s,\n            \"%s\", %b, %b, %b, %b)".formatted(
             message.id, logicVersion, codec, codec + firstBlockLength, message.element.getAttribute("semanticType"),
             message.is("unnumbered"), message.is("memo"), message.is("replicated"), message.is("outsideEngine"));
+    }
+
+    private void addCustomerCommands() {
+        add("internal/CustomerCommands", """
+            import java.util.stream.IntStream;
+
+            /** The commands that a binary gateway accepts from customers. */
+            public final class CustomerCommands {
+                private static final int[][] PADDING = IntStream.rangeClosed(0, Template.LAST_COMMAND_ID)
+                    .mapToObj(CustomerCommands::listPadding).toArray(int[][]::new);
+
+                private CustomerCommands() {
+                }
+
+                /** Whether customers may send a command. */
+                public static boolean includes(final int templateId) {
+                    return templateId < PADDING.length && PADDING[templateId] != null;
+                }
+
+                /** Returns the offset and length of each unused field in the block of such a command. */
+                public static int[] padding(final int templateId) {
+                    return PADDING[templateId];
+                }
+
+                private static int[] listPadding(final int templateId) {
+                    return switch (templateId) {%s
+                        default -> null;
+                    };
+                }
+            }
+            """.formatted(join(commands.stream().filter(command -> command.is("customers")).toList(), "", command ->
+            "\n            case %s -> new int[] {%s};".formatted(command.id, String.join(",", padding(command))))));
+    }
+
+    private List<String> padding(final Message message) {
+        final List<String> ranges = new ArrayList<>();
+        final String range = "\n                %1$s%2$sDecoder.%3$sEncodingOffset(), %2$sDecoder.%3$sEncodingLength()";
+        for (final Element field : elements(message.element, "field").toList()) {
+            final String name = field.getAttribute("name");
+            final String type = field.getAttribute("type");
+            if (PADDING.matcher(name).matches() && !message.is("name." + name)) {
+                ranges.add(range.formatted("", message.name, name));
+            }
+            types("composite", type).flatMap(composite -> elements(composite, "type"))
+                .map(member -> member.getAttribute("name")).filter(member -> member.startsWith("reserved"))
+                .forEach(member -> ranges.add(range.formatted(message.name + "Decoder." + name + "EncodingOffset() + ",
+                    Character.toUpperCase(type.charAt(0)) + type.substring(1), member)));
+        }
+        return ranges;
+    }
+
+    /** Reduces the schema in memory, so this is the last step. */
+    private void writeCustomerSchema(final Path file) throws IOException, TransformerException {
+        messages.stream().filter(message -> !message.is("customers") && !events.contains(message))
+            .forEach(message -> schema.removeChild(message.element));
+        final Element types = elements(schema, "types").findFirst().orElseThrow();
+        for (List<Element> unused = unusedTypes(types); !unused.isEmpty(); unused = unusedTypes(types)) {
+            unused.forEach(types::removeChild);
+        }
+        final StringWriter text = new StringWriter();
+        TransformerFactory.newInstance().newTransformer().transform(new DOMSource(schema), new StreamResult(text));
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text.toString().replaceAll("(?s)<!--.*?-->|<\\?everbook .*?\\?>", "")
+            .replaceFirst("\\?>", "?>\n").replaceAll("\n\\s*\n", "\n") + "\n");
+    }
+
+    private List<Element> unusedTypes(final Element types) {
+        final Set<String> used = elements(schema, "*")
+            .flatMap(user -> Stream.of(user.getAttribute("type"), user.getAttribute("encodingType")))
+            .collect(Collectors.toSet());
+        return elements(types, "*").filter(type -> type.getParentNode() == types
+            && !used.contains(type.getAttribute("name")) && !"messageHeader".equals(type.getAttribute("name")))
+            .toList();
     }
 
     /** One method handles ten template ids, which keeps it below the JIT compiler's size limit for inlining. */

@@ -10,7 +10,7 @@
   sessions: LOG is the log itself, SITE is a site on its own connection, and GATEWAY is a gateway outside its sessions.
 
   Template ids are 1 to 99 and 500 to 999 for commands, 100 to 199 for events, 200 to 299 for snapshots, 300 to 399 for
-  requests to a site, 400 to 449 for market data, and 450 to 469 for drop copy. An id is never reassigned.
+  requests to a site or a gateway, 400 to 449 for market data, and 450 to 469 for drop copy. An id is never reassigned.
 
   Version 2 adds messages, enumerated values, and fields at the end of a block or in place of padding that was always 0.
   A version 1 reader skips what it does not know by using each message's block length.
@@ -26,6 +26,7 @@
     memo             A Memo may follow the command. This is implied for a numbered command that TRADER may send.
     replicated       Only a replicated exchange has the command.
     outsideEngine    The engine neither accepts nor publishes the message, and EventListener has no method for it.
+    customers        The message is in the customers' schema, as all events are. Only such commands pass a binary gateway.
     generateClass    The build generates the command's class, with one setter for each field or choice of a set.
     response=EVENT   The event that confirms the command, for the Javadoc of that class.
     default.FIELD=V  The value of a field of that class until it is set, instead of zero.
@@ -586,7 +587,7 @@
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
   <sbe:message name="NewOrder" id="10" semanticType="TRADER" description="Enters a plain limit or market order (LIM-1, MKT-1).">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="clientOrderId"/>
     <field name="price" id="3" type="optionalPrice" description="The limit price; null for a market order."/>
@@ -598,13 +599,13 @@
     <field name="account" id="9" type="id32" description="The account; 0 for the session's default. Reserved in schema version 1."/>
   </sbe:message>
   <sbe:message name="CancelOrder" id="11" semanticType="TRADER" description="Cancels one order, identified by its order id or client order id.">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="orderId" id="2" type="id64" description="The order's id; 0 to identify it by clientOrderId."/>
     <field name="clientOrderId" id="3" type="clientOrderId"/>
   </sbe:message>
   <sbe:message name="AmendOrder" id="12" semanticType="TRADER" description="Changes an order's price, total quantity or client order id (AMD-1, AMD-2).">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="orderId" id="2" type="id64" description="The order's id; 0 to identify it by clientOrderId."/>
     <field name="clientOrderId" id="3" type="clientOrderId"/>
@@ -613,7 +614,7 @@
     <field name="quantity" id="6" type="optionalQuantity" description="The new total, including the executed quantity; null keeps the current one."/>
   </sbe:message>
   <sbe:message name="MassCancel" id="13" semanticType="TRADER RISK MARKET_OPS SYSTEM" description="Cancels up to 10,000 of a session's orders. Instrument 0 selects all instruments (MAS-1).">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="targetSession" id="2" type="id32" description="The session whose orders are cancelled; 0 for the sender. Another session of the participant needs RISK, and any other needs MARKET_OPS or SYSTEM."/>
     <field name="side" id="3" type="Side" presence="optional" description="The side to cancel; null for both."/>
@@ -623,7 +624,7 @@
     <field name="pad3" id="7" type="pad32" sinceVersion="2"/>
   </sbe:message>
   <sbe:message name="NewSpecialOrder" id="14" semanticType="TRADER" sinceVersion="2" description="Enters an order with terms that NewOrder lacks, such as a stop price, a peg, a display quantity or an expiry.">
-    <?everbook logicVersion=1 name.pad1=tie?>
+    <?everbook logicVersion=1 name.pad1=tie customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="clientOrderId"/>
     <field name="price" id="3" type="optionalPrice" description="The limit price; null for a type without one. Since logic version 4, it is also the optional limit of a pegged order."/>
@@ -646,7 +647,7 @@
     <field name="pad1" id="20" type="pad16" description="The tie to the account's position: 0 for none, 1 for a quantity, 2 for the whole position (TPS-1, TPS-2). Since logic version 8. Set execInst.special with a tie, so that earlier versions reject the order. The field was padding in an earlier release and keeps that name."/>
   </sbe:message>
   <sbe:message name="NewOrderList" id="15" semanticType="TRADER" sinceVersion="2" description="Enters two or three linked orders in one instrument (OCO-1, OTO-1, TPS-5).">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="contingency" id="2" type="Contingency"/>
     <field name="pad1" id="3" type="pad8"/>
@@ -657,7 +658,7 @@
     <field name="leg3" id="8" type="orderLeg" description="OTOCO: the pending stop. BRACKET with two exits: the stop-loss. Otherwise all zero."/>
   </sbe:message>
   <sbe:message name="AmendSpecialOrder" id="16" semanticType="TRADER" sinceVersion="2" description="Amends an order, including its stop price, type, display quantity, time in force or expiry (AMD-1).">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="orderId" id="2" type="id64" description="The order's id; 0 to identify it by clientOrderId."/>
     <field name="clientOrderId" id="3" type="clientOrderId"/>
@@ -673,7 +674,7 @@
     <field name="pad2" id="13" type="pad32"/>
   </sbe:message>
   <sbe:message name="MassQuote" id="17" semanticType="TRADER" sinceVersion="2" description="Replaces the session's bid and offer in up to eight instruments (MMP-1).">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="quoteId" id="2" type="id64" description="The high half of the quotes' client order ids. The low half is twice the instrument id for a bid, and one more for an offer."/>
     <field name="account" id="3" type="id32" description="The account; 0 for the session's default."/>
@@ -693,7 +694,7 @@
     <field name="timeoutNs" id="2" type="count64" description="The timeout in nanoseconds of engine time, measured from this command; 0 clears the switch."/>
   </sbe:message>
   <sbe:message name="SetMarketMakerProtection" id="19" semanticType="TRADER" sinceVersion="2" description="Limits the quantity that the session's quotes may trade in an instrument, and resets a triggered protection (MMP-1).">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="windowNs" id="2" type="count64" description="The length of the rolling window."/>
     <field name="quantityLimit" id="3" type="quantity" description="The executed quantity within the window that triggers the protection; 0 for no protection."/>
@@ -947,7 +948,7 @@
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
   <sbe:message name="CancelReplace" id="55" semanticType="TRADER" sinceVersion="2" description="Cancels an order and enters a new one with the fields of a NewSpecialOrder (REP-1).">
-    <?everbook logicVersion=4 name.pad1=tie?>
+    <?everbook logicVersion=4 name.pad1=tie customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="clientOrderId"/>
     <field name="price" id="3" type="optionalPrice"/>
@@ -1270,7 +1271,7 @@
     <field name="values" id="5" type="adminValues" description="Defined by the extension; unused values are 0."/>
   </sbe:message>
   <sbe:message name="ProtectMarketMaker" id="95" semanticType="TRADER RISK MARKET_OPS SYSTEM" sinceVersion="2" description="Sets or resets a market-maker protection that covers a session's limit orders in an instrument as well as its quotes (MMP-2).">
-    <?everbook logicVersion=8 generateClass response=CommandAccepted?>
+    <?everbook logicVersion=8 generateClass response=CommandAccepted customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="windowNs" id="2" type="count64" description="The length of the rolling window, in nanoseconds of engine time."/>
     <field name="quantityLimit" id="3" type="quantity" description="The executed quantity within the window that triggers the protection; 0 for no protection. -1 with a window of 0 only resets the protection, which keeps its settings."/>
@@ -1278,7 +1279,7 @@
     <field name="pad1" id="5" type="pad32"/>
   </sbe:message>
   <sbe:message name="SetCancelCountdown" id="96" semanticType="TRADER" sinceVersion="2" description="Starts, restarts or clears a countdown after which the session's orders in an instrument's book are cancelled (DMS-3).">
-    <?everbook logicVersion=8 generateClass response=CommandAccepted?>
+    <?everbook logicVersion=8 generateClass response=CommandAccepted customers?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="timeoutNs" id="2" type="count64" description="The timeout in nanoseconds of engine time, measured from this command; 0 clears the countdown."/>
   </sbe:message>
@@ -2233,6 +2234,16 @@
     <field name="pad1" id="2" type="pad32"/>
     <data name="sites" id="3" type="varDataEncoding" description="The sites, in the format of cluster.members."/>
   </sbe:message>
+  <sbe:message name="CustomerLogon" id="360" sinceVersion="2" description="Authenticates a connection to a gateway's binary order entry port. It follows the SoupBinTCP Login Request at once.">
+    <?everbook customers?>
+    <field name="timeNs" id="1" type="timeNs" description="The customer's clock, which must be within a minute of the gateway's."/>
+    <field name="session" id="2" type="id32"/>
+    <field name="generation" id="3" type="count32" description="The generation in which the customer received its last event. It is ignored if the requested number is 0 or 1."/>
+    <field name="cancelOnDisconnectMs" id="4" type="count32" description="How long the session's orders outlive the connection: at least 1,000, or 0 for no limit."/>
+    <field name="pad1" id="5" type="pad32"/>
+    <field name="keyName" id="6" type="keyName"/>
+    <field name="signature" id="7" type="keyText" description="The signature of the text 'binary SESSION TIMENS': Ed25519 in Base64, or HMAC-SHA256 in hexadecimal."/>
+  </sbe:message>
 
   <!--
     Market data (MDT-1). A channel is a series of packets. Packets and their numbers depend only on the journal, so all
@@ -2259,6 +2270,7 @@
     a new snapshot. It can fetch the trades in between from the journal with MissedTradesRequest.
   -->
   <sbe:message name="FeedPacket" id="400" description="The header of a market data packet. Messages from one record follow it.">
+    <?everbook customers?>
     <field name="packetNumber" id="1" type="count64" description="The packet's number within the channel, from 1 and without gaps."/>
     <field name="sequence" id="2" type="id64" description="The sequence of the record from which the messages come."/>
     <field name="timeNs" id="3" type="timeNs" description="Engine time of that record."/>
@@ -2281,6 +2293,7 @@
     <field name="pad2" id="9" type="pad32"/>
   </sbe:message>
   <sbe:message name="FeedSnapshotPacket" id="402" description="A part of a channel's state after one of its packets.">
+    <?everbook customers?>
     <field name="packetNumber" id="1" type="count64" description="The last packet that the snapshot includes, which also identifies the snapshot; 0 before the first packet."/>
     <field name="sequence" id="2" type="id64" description="The sequence of the last record that the state includes."/>
     <field name="timeNs" id="3" type="timeNs" description="Engine time of that record."/>
@@ -2340,6 +2353,7 @@
     <field name="pad1" id="9" type="pad32"/>
   </sbe:message>
   <sbe:message name="FeedInstrument" id="410" description="An instrument's filters. A receiver that does not know the instrument starts an empty book (INS-1).">
+    <?everbook customers?>
     <field name="header" id="1" type="feedHeader"/>
     <field name="tickSize" id="2" type="price"/>
     <field name="lotSize" id="3" type="quantity"/>
@@ -2349,6 +2363,7 @@
     <field name="maxQuantity" id="7" type="quantity"/>
   </sbe:message>
   <sbe:message name="FeedState" id="411" description="An instrument's trading state (STA-1).">
+    <?everbook customers?>
     <field name="header" id="1" type="feedHeader"/>
     <field name="state" id="2" type="InstrumentState"/>
     <field name="reason" id="3" type="StateReason"/>
@@ -2356,7 +2371,7 @@
     <field name="pad2" id="5" type="pad32"/>
   </sbe:message>
   <sbe:message name="FeedTrade" id="412" description="A trade.">
-    <?everbook name.pad1=tradeFlags?>
+    <?everbook name.pad1=tradeFlags customers?>
     <field name="header" id="1" type="feedHeader"/>
     <field name="tradeId" id="2" type="id64" description="The trade's number within the instrument, from 1."/>
     <field name="price" id="3" type="price"/>
@@ -2377,6 +2392,7 @@
     <field name="lastTradeId" id="8" type="id64" description="The instrument's latest trade on any day; 0 if there is none."/>
   </sbe:message>
   <sbe:message name="FeedAuction" id="414" sinceVersion="2" description="The indicative or final result of an auction (AUC-1, AUC-3).">
+    <?everbook customers?>
     <field name="header" id="1" type="feedHeader"/>
     <field name="price" id="2" type="optionalPrice" description="Null: nothing trades."/>
     <field name="quantity" id="3" type="quantity"/>
@@ -2387,6 +2403,7 @@
     <field name="pad3" id="8" type="pad32"/>
   </sbe:message>
   <sbe:message name="FeedTradeBusted" id="415" sinceVersion="2" description="A busted or corrected trade. Updated FeedStatistics follow (BST-1).">
+    <?everbook customers?>
     <field name="header" id="1" type="feedHeader"/>
     <field name="tradeId" id="2" type="id64"/>
     <field name="price" id="3" type="price"/>
@@ -2394,6 +2411,7 @@
     <field name="correctedPrice" id="5" type="optionalPrice" description="The corrected price; null if the trade was cancelled."/>
   </sbe:message>
   <sbe:message name="FeedInstrumentRemoved" id="416" sinceVersion="2" description="Reports that an instrument and its book have been removed (INS-1).">
+    <?everbook customers?>
     <field name="header" id="1" type="feedHeader"/>
   </sbe:message>
   <sbe:message name="MissedTrade" id="417" sinceVersion="2" description="The content of an earlier FeedTrade or FeedTradeBusted.">
@@ -2410,21 +2428,25 @@
     <field name="pad1" id="10" type="pad16" description="The same as in FeedTrade; 0 for a bust."/>
   </sbe:message>
   <sbe:message name="FeedInstrumentTerms" id="418" sinceVersion="2" description="Follows each FeedInstrument once the instrument has terms. It has no instrument sequence, so older receivers can skip it.">
+    <?everbook customers?>
     <field name="terms" id="1" type="instrumentTerms"/>
     <field name="instrument" id="2" type="id32"/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
   <sbe:message name="FeedSymbol" id="419" sinceVersion="2" description="An instrument's symbol. It is sent when it changes, and after each FeedInstrument of an instrument that has one. It has no instrument sequence, so older receivers can skip it.">
+    <?everbook customers?>
     <field name="instrument" id="1" type="id32"/>
     <field name="pad1" id="2" type="pad32"/>
     <field name="symbol" id="3" type="nameText" description="The symbol; empty if it was removed."/>
   </sbe:message>
   <sbe:message name="FeedAsset" id="425" sinceVersion="2" description="An asset's name and decimals. It is sent when the name or the decimals of a named asset change, and in snapshots. Older receivers skip it.">
+    <?everbook customers?>
     <field name="asset" id="1" type="id32"/>
     <field name="decimals" id="2" type="count32" description="The decimals of the asset's unit; -1 if DefineAsset has not set them."/>
     <field name="name" id="3" type="nameText" description="The name; empty for none."/>
   </sbe:message>
   <sbe:message name="FeedExtensionEvent" id="426" sinceVersion="2" description="A public event of an extension (EXT-2). A snapshot holds the latest one for each extension, type and instrument. It has no instrument sequence, so older receivers can skip it.">
+    <?everbook customers?>
     <field name="timeNs" id="1" type="timeNs" description="Engine time of the event."/>
     <field name="extension" id="2" type="extensionCode" description="The id of the extension."/>
     <field name="eventType" id="3" type="extensionCode" description="Defined by the extension."/>
@@ -2450,6 +2472,7 @@
     <field name="pad2" id="7" type="pad16"/>
   </sbe:message>
   <sbe:message name="FeedOrderAdded" id="422" description="L3: an order joins the end of its price level.">
+    <?everbook customers?>
     <field name="header" id="1" type="feedHeader"/>
     <field name="displayId" id="2" type="id64" description="The execution id of the owner's event with which the order joined the book. It increases along a level, and changes when the order loses priority."/>
     <field name="price" id="3" type="price"/>
@@ -2460,12 +2483,14 @@
     <field name="pad3" id="8" type="pad32"/>
   </sbe:message>
   <sbe:message name="FeedOrderReduced" id="423" description="L3: an order's displayed quantity decreases, and it keeps its priority.">
+    <?everbook customers?>
     <field name="header" id="1" type="feedHeader"/>
     <field name="displayId" id="2" type="id64"/>
     <field name="quantity" id="3" type="quantity" description="The new displayed quantity."/>
     <field name="tradeId" id="4" type="id64" description="The trade that caused the change; otherwise 0."/>
   </sbe:message>
   <sbe:message name="FeedOrderRemoved" id="424" description="L3: an order leaves the displayed book.">
+    <?everbook customers?>
     <field name="header" id="1" type="feedHeader"/>
     <field name="displayId" id="2" type="id64"/>
     <field name="tradeId" id="3" type="id64" description="The trade that caused the change; otherwise 0."/>

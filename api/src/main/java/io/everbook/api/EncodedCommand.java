@@ -12,6 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.UUID;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
 /**
  * An encoded copy of a submitted command, which lets the sender reuse the original. It is created on the sender's
  * thread, and numbered and read on the thread that submits it.
@@ -25,7 +27,8 @@ public final class EncodedCommand extends Command<EncodedCommand> {
     private static final int NONE = -1;
 
     private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[MAX_ENCODED_LENGTH]);
-    private final int templateId;
+    private final byte[] array = bytes.byteArray();
+    private int templateId;
     private long number;
 
     /**
@@ -40,6 +43,27 @@ public final class EncodedCommand extends Command<EncodedCommand> {
         bytes.wrap(bytes.byteArray(), 0, command.encode(bytes, 0, partition, session, 0, 0));
         final CommandHeaderDecoder header = new CommandHeaderDecoder().wrap(bytes, HEADER);
         instrument(header.instrument()).validUntilNs(header.validUntilNs());
+    }
+
+    /** Creates an empty command, which {@link #copy} fills any number of times. */
+    public EncodedCommand() {
+        super(false);
+    }
+
+    /**
+     * Takes a message that another program has encoded, without allocating. Encoding replaces its session, partition,
+     * number and send time.
+     *
+     * @param message holds a whole command, whose form the caller has checked.
+     * @param offset the offset of its message header.
+     * @param length its length in bytes.
+     */
+    public void copy(final DirectBuffer message, final int offset, final int length) {
+        bytes.wrap(array, 0, length);
+        bytes.putBytes(0, message, offset, length);
+        templateId = bytes.getChar(MessageHeaderEncoder.templateIdEncodingOffset(), LITTLE_ENDIAN);
+        instrument(bytes.getInt(HEADER + CommandHeaderDecoder.instrumentEncodingOffset(), LITTLE_ENDIAN));
+        validUntilNs(bytes.getLong(HEADER + CommandHeaderDecoder.validUntilNsEncodingOffset(), LITTLE_ENDIAN));
     }
 
     /** {@return the message without its command number, which fills the buffer} */

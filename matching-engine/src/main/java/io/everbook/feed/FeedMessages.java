@@ -132,6 +132,9 @@ final class FeedMessages {
     }
 
     void statistics(final Packer out, final InstrumentFeed feed, final DayStatistics day) {
+        if (!out.hasStatistics()) {
+            return;
+        }
         final int offset = out.claim(FeedStatisticsEncoder.BLOCK_LENGTH);
         statistics.wrapAndApplyHeader(out.buffer(), offset, messageHeader)
             .dayStartNs(day.dayStartNs())

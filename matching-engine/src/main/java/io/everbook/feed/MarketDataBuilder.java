@@ -6,9 +6,13 @@ import io.everbook.api.JournalRecord;
 import io.everbook.api.internal.Internal;
 import io.everbook.protocol.DefineAssetDecoder;
 import io.everbook.protocol.FeedChannel;
+import io.everbook.protocol.FeedInstrumentDecoder;
+import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.InstrumentTermsDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SetBustWindowDecoder;
 import io.everbook.protocol.Side;
+import io.everbook.protocol.StateReason;
 
 import java.util.List;
 
@@ -31,6 +35,8 @@ public final class MarketDataBuilder {
     private long chain;
     /** A builder that begins late has no complete statistics, so it spends no memory on correcting them. */
     private boolean hasAllTrades = true;
+    /** Initial orders have lost their display ids. Their new ones are below all execution ids. */
+    private long initialDisplayId = Long.MIN_VALUE / 2;
 
     /**
      * Creates a builder that expects the journal's first record.
@@ -129,6 +135,75 @@ public final class MarketDataBuilder {
     }
 
     /**
+     * Starts like {@link #beginBehind(long)}, for a caller that publishes the packets. They have no statistics, which
+     * would be incomplete.
+     *
+     * @param lastSequence the sequence of the last record that the books include.
+     * @param timeNs the time of that record.
+     * @param epoch its epoch.
+     * @hidden
+     */
+    @Internal
+    public void beginBehind(final long lastSequence, final long timeNs, final long epoch) {
+        beginBehind(lastSequence);
+        for (final RecordPacker channel : channels) {
+            channel.beginBehind(lastSequence, timeNs, epoch);
+        }
+    }
+
+    /**
+     * Adds an instrument with its definition to the initial state.
+     *
+     * @param definition its id and filters.
+     * @param terms its terms, or null.
+     * @param symbol its symbol, or an empty string.
+     * @param state its trading state.
+     * @hidden
+     */
+    @Internal
+    public void begunWith(
+        final FeedInstrumentDecoder definition, final InstrumentTermsDecoder terms, final String symbol,
+        final InstrumentState state) {
+        final InstrumentFeed feed = new InstrumentFeed(definition.header().instrument());
+        feed.facts().define(definition);
+        if (terms != null) {
+            feed.facts().define(terms);
+        }
+        feed.facts().symbol(symbol);
+        feed.facts().state(state, StateReason.NULL_VAL);
+        books.add(feed);
+    }
+
+    /**
+     * Adds an asset to the initial state.
+     *
+     * @param id the asset id.
+     * @param name its name, or an empty string.
+     * @param decimals its decimal places, or -1 if it has not been defined.
+     * @hidden
+     */
+    @Internal
+    public void begunWithAsset(final int id, final String name, final int decimals) {
+        books.assets().put(id, new AssetFacts(id, name, decimals));
+    }
+
+    /**
+     * Encodes a channel's state after the last record.
+     *
+     * @param channel the channel.
+     * @param sink receives the parts in order.
+     * @hidden
+     */
+    @Internal
+    public void snapshot(final FeedChannel channel, final PacketSink sink) {
+        final FrozenSnapshot snapshot = new FrozenSnapshot();
+        new SnapshotPacker(channel(channel), books).take(snapshot);
+        for (int i = 0; i < snapshot.count(); i++) {
+            sink.packet(channel, snapshot.part(i), 0, snapshot.length(i));
+        }
+    }
+
+    /**
      * Adds an instrument to the initial state after {@link #beginBehind}.
      *
      * @param instrument the instrument id.
@@ -138,7 +213,7 @@ public final class MarketDataBuilder {
     }
 
     /**
-     * Adds a displayed order to the initial state after {@link #beginBehind}.
+     * Adds a displayed order to the end of its level in the initial state after {@link #beginBehind}.
      *
      * @param instrument the id of an instrument that has been added.
      * @param orderId the exchange order id.
@@ -149,7 +224,7 @@ public final class MarketDataBuilder {
     public void begunWith(
         final int instrument, final long orderId, final Side side, final long price, final long quantity) {
         final InstrumentFeed feed = books.find(instrument);
-        feed.orders().add(orderId, orderId, side, price, quantity);
+        feed.orders().add(orderId, initialDisplayId++, side, price, quantity);
         final PriceLevels levels = feed.orders().levels().side(side);
         feed.published().side(side).set(price, levels.quantity(levels.find(price)), levels.count(levels.find(price)));
     }

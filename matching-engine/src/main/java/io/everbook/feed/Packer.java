@@ -57,6 +57,11 @@ abstract class Packer {
         position = headerLength;
     }
 
+    /** Whether the day's statistics are complete, and therefore published. */
+    boolean hasStatistics() {
+        return true;
+    }
+
     /** The number for a message about an instrument. */
     abstract long sequence(InstrumentFeed instrument);
 

@@ -26,6 +26,7 @@ final class RecordPacker extends Packer {
     private long sequence;
     private long timeNs;
     private long epoch;
+    private boolean isLate;
 
     RecordPacker(final int partition, final FeedChannel channel, final PacketSink sink) {
         super(channel, FeedPacketEncoder.BLOCK_LENGTH);
@@ -39,6 +40,19 @@ final class RecordPacker extends Packer {
         sequence = saved.sequence();
         timeNs = saved.timeNs();
         epoch = saved.epoch();
+    }
+
+    /** Starts after a record, without the trades before it. */
+    void beginBehind(final long lastSequence, final long lastTimeNs, final long lastEpoch) {
+        sequence = lastSequence;
+        timeNs = lastTimeNs;
+        epoch = lastEpoch;
+        isLate = true;
+    }
+
+    @Override
+    boolean hasStatistics() {
+        return !isLate;
     }
 
     void begin(final JournalRecord record) {

@@ -85,6 +85,11 @@ final class SnapshotPacker extends Packer {
     }
 
     @Override
+    boolean hasStatistics() {
+        return state.hasStatistics();
+    }
+
+    @Override
     long sequence(final InstrumentFeed instrument) {
         return instrument.sequence(channel());
     }

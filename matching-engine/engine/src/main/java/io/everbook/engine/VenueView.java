@@ -9,7 +9,10 @@ import io.everbook.api.StopTrigger;
 import io.everbook.api.TradingCalendar;
 import io.everbook.api.internal.Feature;
 import io.everbook.api.internal.Internal;
+import io.everbook.engine.book.Book;
+import io.everbook.engine.book.BookWalk;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.InstrumentTerms;
 import io.everbook.engine.book.KeyedSetting;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderLimits;
@@ -25,12 +28,16 @@ import io.everbook.engine.trade.OrderLists;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.InstrumentTermsDecoder;
+import io.everbook.protocol.InstrumentTermsEncoder;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -566,6 +573,53 @@ public final class VenueView {
                 consumer.accept(order(slab, slot));
             }
         }
+    }
+
+    /**
+     * Visits the orders that show a quantity in one book, each side in the order of priority.
+     *
+     * @param instrument the id of an instrument that exists.
+     * @param consumer receives each order.
+     * @hidden
+     */
+    @Internal
+    public void forEachShown(final int instrument, final Consumer<LiveOrder> consumer) {
+        final OrderSlab slab = state.slab();
+        final Book book = state.instruments().find(instrument).book();
+        for (int slot = BookWalk.first(book); slot != OrderSlab.NONE; slot = BookWalk.after(book, slab, slot)) {
+            final LiveOrder order = order(slab, slot);
+            if (order.shown() > 0 && !slab.isAnyOf(slot, OrderSlab.WITHDRAWN)) {
+                consumer.accept(order);
+            }
+        }
+    }
+
+    /**
+     * {@return an instrument's scale, tick table and auction rules, or null if it has the default ones}
+     *
+     * @param instrument the id of an instrument that exists.
+     * @hidden
+     */
+    @Internal
+    public InstrumentTermsDecoder terms(final int instrument) {
+        final InstrumentTerms terms = state.instruments().find(instrument).terms();
+        if (terms == InstrumentTerms.NONE) {
+            return null;
+        }
+        final UnsafeBuffer bytes = new UnsafeBuffer(new byte[InstrumentTermsDecoder.ENCODED_LENGTH]);
+        terms.encode(new InstrumentTermsEncoder().wrap(bytes, 0));
+        return new InstrumentTermsDecoder().wrap(bytes, 0);
+    }
+
+    /**
+     * {@return the decimal places of an asset, or -1 if it has not been defined}
+     *
+     * @param asset the asset id.
+     * @hidden
+     */
+    @Internal
+    public int decimals(final int asset) {
+        return state.ledger().assets().decimals(asset);
     }
 
     LiveOrder order(final OrderSlab slab, final int slot) {

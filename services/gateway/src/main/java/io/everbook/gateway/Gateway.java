@@ -20,7 +20,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
- * A gateway that gives customers access to an exchange over FIX 4.4, and over JSON on HTTP and WebSocket.
+ * A gateway that gives customers access to an exchange over FIX 4.4, over JSON on HTTP and WebSocket, and over SBE
+ * on SoupBinTCP.
  *
  * <p>A gateway derives its state from the journal, so any gateway can serve any session, and a session can continue at
  * another gateway. It saves checkpoints of that state in its directory and resumes from them after a restart.
@@ -95,8 +96,7 @@ public final class Gateway implements AutoCloseable {
     private void serve(
         final GatewayConfig config, final int partition, final Function<ExchangeView, ExchangeLink> link) {
         try (GatewayAgent next = new GatewayAgent(config, partition, ready, requests)) {
-            next.start(link, agent == null ? 0 : fixPort(), agent == null ? 0 : jsonPort(),
-                agent == null ? 0 : adminPort());
+            next.start(link, agent);
             agent = next;
             started.complete(null);
             while (!isClosing && !isDraining) {
@@ -121,17 +121,27 @@ public final class Gateway implements AutoCloseable {
 
     /** {@return the port of the FIX acceptor, or 0 if FIX is not enabled} */
     public int fixPort() {
-        return agent.fixPort();
+        return agent.port(Port.FIX);
     }
 
     /** {@return the port of the HTTP and WebSocket endpoint, or 0 if JSON is not enabled} */
     public int jsonPort() {
-        return agent.jsonPort();
+        return agent.port(Port.JSON);
+    }
+
+    /** {@return the port of binary order entry, or 0 if it is not enabled} */
+    public int binaryPort() {
+        return agent.port(Port.BINARY);
+    }
+
+    /** {@return the port of the binary order-by-order feed, or 0 if it is not enabled} */
+    public int binaryFeedPort() {
+        return agent.port(Port.FEED);
     }
 
     /** {@return the port of the administration endpoint, or 0 if it is not enabled} */
     public int adminPort() {
-        return agent.adminPort();
+        return agent.port(Port.ADMIN);
     }
 
     /** {@return the used share of each capacity limit, by the name of its setting; empty until the gateway is ready} */

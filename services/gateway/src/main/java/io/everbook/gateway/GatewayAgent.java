@@ -4,6 +4,8 @@ import io.everbook.api.EverbookException;
 import io.everbook.files.PrivateDirectories;
 import io.everbook.gateway.admin.AdminServer;
 import io.everbook.gateway.admin.CapacityWatch;
+import io.everbook.gateway.binary.EntryServer;
+import io.everbook.gateway.binary.FeedServer;
 import io.everbook.gateway.checkpoint.CheckpointWriter;
 import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.fix.FixAcceptor;
@@ -34,6 +36,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +57,7 @@ final class GatewayAgent implements AutoCloseable {
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 4, 10_000, 20_000);
     private final CompletableFuture<Void> ready;
     private final List<ProtocolServer> servers = new ArrayList<>();
+    private final Map<Port, Integer> portNumbers = new EnumMap<>(Port.class);
     private final GatewayConfig config;
     private final ExchangeView exchange;
     private final CapacityWatch capacity;
@@ -68,13 +72,12 @@ final class GatewayAgent implements AutoCloseable {
     private Listeners adminPorts;
     private JsonServer json;
     private FixAcceptor fix;
+    private EntryServer binary;
+    private FeedServer feed;
     /**
      * Closed while the gateway is not ready, because FIX engines try their next address only if they cannot connect.
      */
     private Channel fixServer;
-    private int fixPort;
-    private int jsonPort;
-    private int adminPort;
     private String notReady = "the gateway is starting";
     private boolean isDraining;
     private long servedNs;
@@ -93,9 +96,10 @@ final class GatewayAgent implements AutoCloseable {
     }
 
     /** An agent that replaces a previous one keeps its ports, which the system may have chosen. */
-    void start(
-        final Function<ExchangeView, ExchangeLink> links, final int previousFixPort, final int previousJsonPort,
-        final int previousAdminPort) {
+    void start(final Function<ExchangeView, ExchangeLink> links, final GatewayAgent previous) {
+        if (previous != null) {
+            portNumbers.putAll(previous.portNumbers);
+        }
         lockDirectory();
         final SslContext tls = config.certificate == null ? null : Listeners.tls(config.certificate, config.privateKey);
         adminPorts = new Listeners(loop, tls, AdminServer.CONNECTIONS_MAX, AdminServer.CONNECTIONS_MAX);
@@ -113,17 +117,17 @@ final class GatewayAgent implements AutoCloseable {
         seeder = new MarketSeeder(exchange, queries);
         if (config.fix != null) {
             fix = new FixAcceptor(gateway, link.remarks(), config.fixSettings(), config.directory, config.spoolMb);
-            fixPort = open(config.fix, previousFixPort, fix);
+            open(Port.FIX, config.fix, fix);
             fixServer.close();
         }
         if (config.json != null) {
             json = new JsonServer(gateway, config.jsonSettings(), queries);
             FuturesRoutes.add(json.shared(), gateway, queries);
-            jsonPort = open(config.json, previousJsonPort, json);
+            open(Port.JSON, config.json, json);
         }
+        openBinaryPorts(gateway);
         if (config.admin != null) {
-            adminPort =
-                open(config.admin.address(), previousAdminPort, new AdminServer(gateway, config.admin, config.secrets));
+            open(Port.ADMIN, config.admin.address(), new AdminServer(gateway, config.admin, config.secrets));
             if (tls == null && !config.admin.address().getAddress().isLoopbackAddress()) {
                 config.messages.accept("admin.listen has no TLS, so tokens and secrets cross the network in clear"
                     + " text; set tls.certificate and tls.key");
@@ -135,8 +139,26 @@ final class GatewayAgent implements AutoCloseable {
             recovery.allowSnapshotStart();
         }
         link.start(recovery);
-        checkpoints = new CheckpointWriter(
-            exchange, recovery, config.directory, fix == null ? () -> { } : fix::sync, config.messages);
+        checkpoints = new CheckpointWriter(exchange, recovery, config.directory, this::syncSpools, config.messages);
+    }
+
+    private void openBinaryPorts(final GatewayContext gateway) {
+        if (config.binary != null) {
+            binary = new EntryServer(gateway, config.directory, config.binarySpoolMb);
+            open(Port.BINARY, config.binary, binary);
+        }
+        if (config.feed != null) {
+            feed = new FeedServer(gateway);
+            open(Port.FEED, config.feed, feed);
+        }
+        if (!servers.isEmpty() && fix == null && json == null && config.admin == null) {
+            exchange.omitOrders();
+        }
+    }
+
+    private void syncSpools() {
+        Optional.ofNullable(fix).ifPresent(FixAcceptor::sync);
+        Optional.ofNullable(binary).ifPresent(EntryServer::sync);
     }
 
     private void lockDirectory() {
@@ -148,16 +170,21 @@ final class GatewayAgent implements AutoCloseable {
         }
     }
 
-    private int open(final InetSocketAddress address, final int previousPort, final ProtocolServer server) {
+    private void open(final Port port, final InetSocketAddress address, final ProtocolServer server) {
         servers.add(server);
         exchange.add(server);
-        return listen(previousPort == 0 ? address : new InetSocketAddress(address.getAddress(), previousPort), server);
+        final int number = portNumbers.getOrDefault(port, address.getPort());
+        portNumbers.put(port, listen(port,
+            number == address.getPort() ? address : new InetSocketAddress(address.getAddress(), number), server));
     }
 
-    private int listen(final InetSocketAddress address, final ProtocolServer server) {
-        final ChannelFuture bound = (server instanceof AdminServer ? adminPorts : ports).open(address, server,
-            server == fix ? config.balancer.hasFixHeader
-                : server instanceof JsonServer && config.balancer.hasJsonHeader);
+    private int listen(final Port port, final InetSocketAddress address, final ProtocolServer server) {
+        final ChannelFuture bound = (port == Port.ADMIN ? adminPorts : ports).open(address, server, switch (port) {
+            case FIX -> config.balancer.hasFixHeader;
+            case JSON -> config.balancer.hasJsonHeader;
+            case BINARY, FEED -> config.balancer.hasBinaryHeader;
+            case ADMIN -> false;
+        });
         while (!bound.isDone()) {
             loop.runNow();
         }
@@ -175,15 +202,15 @@ final class GatewayAgent implements AutoCloseable {
      */
     void cycle() {
         int work = link.poll();
-        for (final ProtocolServer server : servers) {
-            work += server.flush();
+        for (int i = 0; i < servers.size(); i++) {
+            work += servers.get(i).flush();
         }
         final long nowNs = System.nanoTime();
         if (nowNs - tickedNs >= TICK_NS) {
             tickedNs = nowNs;
             tick(nowNs);
         }
-        if (work == 0 && correlator.waiting() == 0 && !config.spins) {
+        if (work == 0 && undecided() == 0 && !config.spins) {
             loop.run(SLEEP_NS);
             idle.reset();
         } else if (!config.spins) {
@@ -202,7 +229,7 @@ final class GatewayAgent implements AutoCloseable {
             servedNs = nowNs;
             notReady = null;
             if (fix != null && !fixServer.isOpen() && !isDraining) {
-                listen(new InetSocketAddress(config.fix.getAddress(), fixPort), fix);
+                listen(Port.FIX, new InetSocketAddress(config.fix.getAddress(), port(Port.FIX)), fix);
             }
         } else if (notReady != null || nowNs - servedNs >= OUTAGE_NS && !link.isCatchingUp()) {
             stopServing(now);
@@ -222,7 +249,8 @@ final class GatewayAgent implements AutoCloseable {
 
     private void publishStatus() {
         status = new GatewayStatus(isDraining ? ProtocolServer.DRAINING : notReady == null ? "" : notReady,
-            exchange.sequence(), ports.connections(), ports.refused(), correlator.waiting(), correlator.decided());
+            exchange.sequence(), ports.connections(), ports.refused(), undecided(),
+            correlator.decided() + (binary == null ? 0 : binary.decided()));
     }
 
     /** Fails the health check, serves on for the delay, and then ends connections as their requests finish. */
@@ -234,7 +262,7 @@ final class GatewayAgent implements AutoCloseable {
         ports.close();
         if (!cycleUntil(config.balancer.drainTimeout, () -> drainServers() || isCutShort.getAsBoolean())) {
             config.messages.accept("gateway.drainTimeoutSeconds has passed with " + ports.connections()
-                + " connections open and " + correlator.waiting() + " commands undecided");
+                + " connections open and " + undecided() + " commands undecided");
         }
     }
 
@@ -274,16 +302,13 @@ final class GatewayAgent implements AutoCloseable {
         }
     }
 
-    int fixPort() {
-        return fixPort;
+    /** Returns 0 if the port is not enabled. */
+    int port(final Port port) {
+        return portNumbers.getOrDefault(port, 0);
     }
 
-    int jsonPort() {
-        return jsonPort;
-    }
-
-    int adminPort() {
-        return adminPort;
+    private int undecided() {
+        return correlator.waiting() + (binary == null ? 0 : binary.undecided());
     }
 
     Map<String, Double> limitsUsed() {
@@ -303,11 +328,11 @@ final class GatewayAgent implements AutoCloseable {
         }
         servers.forEach(server -> server.disconnect(notReady));
         Optional.ofNullable(json).ifPresent(JsonServer::close);
-        CloseHelper.closeAll(ports, adminPorts, queries);
+        CloseHelper.closeAll(feed, ports, adminPorts, queries);
         loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         while (!loop.isTerminated()) {
             loop.runNow();
         }
-        CloseHelper.closeAll(checkpoints, link, fix, lock);
+        CloseHelper.closeAll(checkpoints, link, fix, binary, lock);
     }
 }

@@ -49,6 +49,8 @@ public final class GatewayConfig {
     Path directory;
     InetSocketAddress fix;
     InetSocketAddress json;
+    InetSocketAddress binary;
+    InetSocketAddress feed;
     ClientConfig sites;
     HistorySettings history;
     EngineConfig engine = EngineConfig.defaults();
@@ -61,6 +63,7 @@ public final class GatewayConfig {
     int maxConnections = 16_384;
     int maxConnectionsOfAddress = 1_024;
     int spoolMb = 4_096;
+    int binarySpoolMb = 4_096;
     int weightLimit = 6_000;
     int orderLimit = 1_000;
     Integer keyWeightLimit;
@@ -132,6 +135,40 @@ public final class GatewayConfig {
      */
     public GatewayConfig json(final InetSocketAddress address) {
         json = address;
+        return this;
+    }
+
+    /**
+     * Enables binary order entry.
+     *
+     * @param address the address to listen on; port 0 selects a free port.
+     * @return this configuration.
+     */
+    public GatewayConfig binary(final InetSocketAddress address) {
+        binary = address;
+        return this;
+    }
+
+    /**
+     * Enables the binary order-by-order feed.
+     *
+     * @param address the address to listen on; port 0 selects a free port.
+     * @return this configuration.
+     */
+    public GatewayConfig binaryFeed(final InetSocketAddress address) {
+        feed = address;
+        return this;
+    }
+
+    /**
+     * Sets the disk space for the events that binary customers can request again. The default is 4,096 MB.
+     *
+     * @param megabytes above 0.
+     * @return this configuration.
+     */
+    public GatewayConfig binarySpoolMb(final int megabytes) {
+        require(megabytes > 0, "binary.spoolMb must be above 0, but is " + megabytes);
+        binarySpoolMb = megabytes;
         return this;
     }
 
@@ -472,8 +509,8 @@ public final class GatewayConfig {
     void check() {
         balancer.check();
         require(directory != null, "gateway.dir is required");
-        require(fix != null || json != null || admin != null,
-            "at least one of fix.listen, json.listen and admin.listen is required");
+        require(fix != null || json != null || admin != null || binary != null || feed != null,
+            "at least one of fix.listen, json.listen, binary.listen, binary.feedListen and admin.listen is required");
     }
 
     static void require(final boolean holds, final String otherwise) {

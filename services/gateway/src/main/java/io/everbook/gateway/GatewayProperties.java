@@ -58,7 +58,7 @@ public final class GatewayProperties {
     private static final ConfigKey<Boolean> SPIN = KEYS.add("gateway.spin", FLAG,
         "Whether to [busy-spin](../operate/sizing.md#idle-strategies) on one core.").byDefault(DEFAULTS.spins);
     private static final ConfigKey<Path> CERTIFICATE = KEYS.add("tls.certificate", PATH,
-        "The certificate for FIX, JSON and the administration endpoint, as a PEM file.").whenAbsent("No TLS");
+        "The certificate for all ports except that of the metrics, as a PEM file.").whenAbsent("No TLS");
     private static final ConfigKey<Path> PRIVATE_KEY = KEYS.add("tls.key", PATH,
         "Its private key, as a PKCS#8 PEM file.").whenAbsent("No TLS");
     private static final ConfigKey<List<String>> MASTER_KEYS =
@@ -129,6 +129,16 @@ public final class GatewayProperties {
         "The origins of [web pages](../operate/load-balancer.md#cors) that may call the API, separated by commas, or"
             + " `*`.").whenAbsent("None");
 
+    private static final ConfigKey<InetSocketAddress> BINARY = KEYS.add("binary.listen", ENDPOINT,
+        "The `IP:PORT` of [binary order entry](../integrate/binary.md).").whenAbsent("Disabled");
+    private static final ConfigKey<InetSocketAddress> FEED = KEYS.add("binary.feedListen", ENDPOINT,
+        "The `IP:PORT` of the binary order-by-order feed.").whenAbsent("Disabled");
+    private static final ConfigKey<Boolean> BINARY_PROXY = KEYS.add("binary.proxyProtocol", FLAG,
+        "Whether the trusted proxies send the PROXY protocol to those two ports.")
+        .byDefault(DEFAULTS.balancer.hasBinaryHeader);
+    private static final ConfigKey<Integer> BINARY_SPOOL_MB = KEYS.add("binary.spoolMb", INTEGER,
+        "The disk space for the events of all sessions that can be requested again, at about 130 bytes each.")
+        .byDefault(DEFAULTS.binarySpoolMb);
     private static final ConfigKey<String> URL = KEYS.add("history.url", TEXT,
         "The JDBC URL of the [history database](../operate/history.md).").whenAbsent("No database");
     private static final ConfigKey<String> USER = KEYS.add("history.user", TEXT,
@@ -168,6 +178,7 @@ public final class GatewayProperties {
             .fixMaxResendAgeSeconds(values.get(RESEND_AGE))
             .fixMicroseconds(values.get(MICROSECONDS))
             .spoolMb(values.get(SPOOL_MB))
+            .binarySpoolMb(values.get(BINARY_SPOOL_MB))
             .jsonLimits(values.get(WEIGHT), values.get(ORDERS));
         UPSTREAM.symbols(values).forEach(config::symbol);
         values.find(PARTICIPANTS).ifPresent(config::participants);
@@ -177,6 +188,8 @@ public final class GatewayProperties {
         values.byName(SESSIONS).forEach(config::fixSession);
         values.byName(DROP_COPIES).forEach(config::fixDropCopy);
         values.find(JSON).ifPresent(config::json);
+        values.find(BINARY).ifPresent(config::binary);
+        values.find(FEED).ifPresent(config::binaryFeed);
         values.find(KEY_WEIGHT).ifPresent(config::jsonKeyWeight);
         config.jsonPairNames(values.get(PAIR_NAMES)).jsonAuctionStatuses(values.get(AUCTION_STATUSES));
         values.find(ORIGINS).ifPresent(config::corsOrigins);
@@ -197,6 +210,7 @@ public final class GatewayProperties {
         final LoadBalancerSettings settings = new LoadBalancerSettings()
             .proxyHeader(values.get(PROXY_HEADER), values.get(SKIP_ENTRIES))
             .fixProxyProtocol(values.get(FIX_PROXY)).jsonProxyProtocol(values.get(JSON_PROXY))
+            .binaryProxyProtocol(values.get(BINARY_PROXY))
             .drainDelay(values.get(DRAIN_DELAY)).drainTimeout(values.get(DRAIN_TIMEOUT));
         values.find(PROXIES).ifPresent(settings::trustedProxies);
         settings.check();

@@ -19,6 +19,7 @@ public final class LoadBalancerSettings {
     int skippedEntries;
     boolean hasFixHeader;
     boolean hasJsonHeader;
+    boolean hasBinaryHeader;
     Duration drainDelay = Duration.ZERO;
     Duration drainTimeout = Duration.ofSeconds(10);
 
@@ -76,6 +77,17 @@ public final class LoadBalancerSettings {
     }
 
     /**
+     * Sets whether the trusted proxies send the PROXY protocol to the two binary ports. The default is false.
+     *
+     * @param isRequired whether their connections must begin with its header.
+     * @return these settings.
+     */
+    public LoadBalancerSettings binaryProxyProtocol(final boolean isRequired) {
+        hasBinaryHeader = isRequired;
+        return this;
+    }
+
+    /**
      * Sets how long {@link Gateway#drain()} keeps serving after the health check has begun to fail.
      *
      * @param delay the time that the load balancer needs to notice, up to an hour; the default is zero.
@@ -106,7 +118,8 @@ public final class LoadBalancerSettings {
     void check() {
         GatewayConfig.require(!proxies.isEmpty() || header == ForwardingHeader.X_FORWARDED_FOR && skippedEntries == 0,
             "proxy.header and proxy.skipEntries need the proxies' addresses in proxy.trusted");
-        GatewayConfig.require(!proxies.isEmpty() || !hasFixHeader && !hasJsonHeader,
-            (hasFixHeader ? "fix" : "json") + ".proxyProtocol=true needs the proxies' addresses in proxy.trusted");
+        GatewayConfig.require(!proxies.isEmpty() || !hasFixHeader && !hasJsonHeader && !hasBinaryHeader,
+            (hasFixHeader ? "fix" : hasJsonHeader ? "json" : "binary")
+                + ".proxyProtocol=true needs the proxies' addresses in proxy.trusted");
     }
 }

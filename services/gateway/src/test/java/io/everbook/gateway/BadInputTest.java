@@ -3,10 +3,12 @@ package io.everbook.gateway;
 import io.everbook.api.CancelOrder;
 import io.everbook.api.Remark;
 import io.everbook.embedded.Submitter;
+import io.everbook.gateway.sandbox.BinaryClient;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SocketClient;
+import io.everbook.protocol.FeedPacketDecoder;
 import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
 import io.netty.handler.ssl.JdkSslContext;
@@ -14,14 +16,15 @@ import io.netty.handler.ssl.SslContextBuilder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import javax.net.ssl.SSLContext;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -127,13 +130,14 @@ class BadInputTest extends GatewayFixture {
 
     @Test
     @Tag(Suite.SYSTEM)
-    void shouldSpeakTlsAtBothDoors() throws Exception {
+    void shouldSpeakTlsOnEveryPort() throws Exception {
         Tools.assumeInstalled("openssl", "curl");
         final Path key = directory.resolve("key.pem");
         final Path certificate = directory.resolve("certificate.pem");
         Tools.run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=gateway", "-addext",
             "subjectAltName=IP:127.0.0.1", "-keyout", key.toString(), "-out", certificate.toString());
-        restart(gatewayConfig().tls(certificate, key));
+        final InetSocketAddress anyPort = new InetSocketAddress("127.0.0.1", 0);
+        restart(gatewayConfig().binary(anyPort).binaryFeed(anyPort).tls(certificate, key));
         final SSLContext trusting = ((JdkSslContext) SslContextBuilder.forClient().trustManager(certificate.toFile())
             .build()).context();
 
@@ -149,6 +153,15 @@ class BadInputTest extends GatewayFixture {
         ann.send("D", FixClient.order("1", 1, "1"));
         assertThat(next(stream)).contains("depthUpdate");
         assertThatThrownBy(() -> trader(BOB)).isInstanceOf(UncheckedIOException.class);
+        final BinaryClient feed = closedLater(new BinaryClient(
+            trusting.getSocketFactory().createSocket("127.0.0.1", served.gateway().binaryFeedPort()))).login("", 1);
+        final BinaryClient bob = closedLater(new BinaryClient(
+            trusting.getSocketFactory().createSocket("127.0.0.1", served.gateway().binaryPort())));
+        bob.login("", 0).send('U', BinaryClient.logon(BOB, signers.get(BOB), 0, 0));
+        assertThat(List.of(bob.receive().type(), feed.receive().type(), feed.receive().type()))
+            .containsExactly('A', 'A', 'S');
+        ann.send("D", FixClient.order("2", 1, "1"));
+        assertThat(feed.receive().templateId()).isEqualTo(FeedPacketDecoder.TEMPLATE_ID);
     }
 
     private SocketClient http(final String bytes) {

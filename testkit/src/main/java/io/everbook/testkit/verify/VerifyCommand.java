@@ -143,7 +143,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     @Option(names = "--kills", paramLabel = "N", defaultValue = "100",
         description = "Number of process kills with --journal (default: ${DEFAULT-VALUE}), or in the scenarios"
-            + " fix-failover and json-failover (default: 20).")
+            + " fix-failover, json-failover and binary-failover (default: 20).")
     private int kills;
 
     @Option(names = "--cuts", paramLabel = "N", defaultValue = "20",

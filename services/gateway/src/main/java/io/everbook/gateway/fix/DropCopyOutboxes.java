@@ -81,7 +81,7 @@ final class DropCopyOutboxes {
 
     /** Returns the memo by which a connection takes the drop copy over. */
     Memo greeting(final int participant, final boolean resets) {
-        return chain(participant, new Memo().add(Outboxes.GREETING, 1).add(RESETS, resets ? 1 : 0));
+        return chain(participant, new Memo().add(Memo.GREETING, 1).add(RESETS, resets ? 1 : 0));
     }
 
     /** Completes a memo as the drop copy's next remark. */
@@ -136,7 +136,7 @@ final class DropCopyOutboxes {
         if (isNext && !outbox.isNumbered() && memo.number(Outboxes.NEXT_NUMBER) > 0) {
             outbox.number(memo.number(Outboxes.NEXT_NUMBER) + outbox.count() - latest.count());
         }
-        if (memo.number(Outboxes.GREETING) != 0) {
+        if (memo.number(Memo.GREETING) != 0) {
             if (outbox.holder() != remark.ticket()) {
                 positions.put(participant, new Position(record.sequence(), outbox.count(), memo.number(RESETS) != 0));
                 outbox.hold(remark.ticket());

@@ -8,6 +8,7 @@ import io.everbook.gateway.state.Symbol;
 import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.gateway.transport.KeyWatch;
 import io.everbook.gateway.transport.ProtocolServer;
+import io.everbook.gateway.transport.ThrottledLog;
 import io.everbook.gateway.upstream.GatewayRemarks;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
@@ -51,7 +52,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
         final int spoolMb) {
         keys = new KeyWatch(key -> gateway.customers().holds(key));
         this.settings = settings;
-        log = new ThrottledLog(gateway.messages(), System.nanoTime());
+        log = new ThrottledLog("FIX", gateway.messages(), System.nanoTime());
         store = new ResendStore(directory, spoolMb);
         outboxes = new Outboxes(gateway.exchange(), store);
         logons = new Logons(gateway, settings, outboxes, remarks);

@@ -61,7 +61,7 @@ final class OrderEntry extends PersistentService implements RequestCallback {
             connection.refuse(refusal);
             return;
         }
-        final Memo memo = new Memo().add(Outboxes.GREETING, 1)
+        final Memo memo = new Memo().add(Memo.GREETING, 1)
             .add(Outboxes.LOGON_NUMBER, resets(logon) ? null : numberOf(logon));
         greeting = gateway.correlator().submit(session, new Remark(), memo, connection::isOpen,
             new RequestCallback() {

@@ -8,6 +8,7 @@ import io.everbook.gateway.state.ExtensionReport;
 import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.PendingCancel;
+import io.everbook.gateway.state.Spool;
 import io.everbook.gateway.state.StatePart;
 import io.everbook.gateway.state.StateTable;
 import io.everbook.protocol.RemarkDecoder;
@@ -23,8 +24,6 @@ import java.util.function.Supplier;
  * the record, so all gateways assign the same sequence numbers. It is used only by the gateway's thread.
  */
 final class Outboxes {
-    /** In a memo: marks a greeting, by which a connection takes over the session. */
-    static final int GREETING = 9001;
     /** In a memo: the session's last event when it was written. */
     static final int LAST_EVENT = 9002;
     /** In a memo: the number of the message that followed that event. */
@@ -48,7 +47,7 @@ final class Outboxes {
     private final LossReports losses;
     private final DropCopyOutboxes copies;
 
-    record State(ResendStore.State spool, Map<Integer, Outbox.State> outboxes) {
+    record State(Spool.State spool, Map<Integer, Outbox.State> outboxes) {
     }
 
     Outboxes(final ExchangeView exchange, final ResendStore store) {
@@ -62,7 +61,7 @@ final class Outboxes {
     }
 
     private Supplier<State> capture() {
-        final ResendStore.State spool = store.save();
+        final Spool.State spool = store.save();
         final Supplier<Map<Integer, Outbox.State>> saved = outboxes.capture();
         return () -> new State(spool, saved.get());
     }
@@ -178,7 +177,8 @@ final class Outboxes {
         final long nextIncoming = memo.number(NEXT_INCOMING);
         if (nextIncoming == 0) {
             final long logon = memo.number(LOGON_NUMBER);
-            if (memo.number(GREETING) != 0 && (logon == 0 || !outbox.isNumbered() || logon >= outbox.nextIncoming())) {
+            if (memo.number(Memo.GREETING) != 0
+                && (logon == 0 || !outbox.isNumbered() || logon >= outbox.nextIncoming())) {
                 outbox.hold(memo.number(Memo.TICKET));
                 if (logon > 0 && outbox.lostBelow() == Long.MAX_VALUE) {
                     outbox.lostBelow(logon);

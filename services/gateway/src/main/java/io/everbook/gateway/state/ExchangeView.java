@@ -5,9 +5,11 @@ import io.everbook.api.EventDispatcher;
 import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.Memos;
+import io.everbook.api.internal.CustomerCommands;
 import io.everbook.engine.BookView;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.VenueView;
+import io.everbook.feed.PacketSink;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.perpetuals.PerpetualsView;
 import io.everbook.protocol.ExtensionEventDecoder;
@@ -29,6 +31,7 @@ import io.everbook.protocol.Side;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -80,6 +83,7 @@ public final class ExchangeView {
     private boolean isSettled;
     private boolean isApplying;
     private boolean keepsHistory = true;
+    private boolean followsOrders = true;
 
     /** The unused sessions are pairs of an id and a last event number. Older checkpoints have null. */
     record State(
@@ -128,6 +132,25 @@ public final class ExchangeView {
         final ExchangeView exchange = new ExchangeView(names, partition);
         exchange.keepsHistory = false;
         return exchange;
+    }
+
+    /**
+     * Stops following orders, trades and levels, for a gateway that passes on only events and packets. Listeners then
+     * get decisions only for commands that are not orders. Call it before {@link #begin}.
+     */
+    public void omitOrders() {
+        followsOrders = false;
+        markets.omitLevels();
+    }
+
+    /** Encodes the state of the channel ORDERS after the last record. */
+    public void snapshotOrders(final PacketSink sink) {
+        markets.snapshot(sink);
+    }
+
+    /** Whether this gateway keeps a session's orders and messages. */
+    public boolean tracks(final int session) {
+        return tracked.contains(session);
     }
 
     /** Adds a listener. Listeners are notified in the order in which they were added. */
@@ -257,8 +280,8 @@ public final class ExchangeView {
     /** Applies the next record. */
     public void onRecord(final JournalRecord record) {
         isApplying = true;
-        for (final ExchangeViewListener listener : listeners) {
-            listener.beforeRecord(record);
+        for (int i = 0; i < listeners.size(); i++) {
+            listeners.get(i).beforeRecord(record);
         }
         final LostRecords loss =
             promotions.onRecord(record, engine.logicVersion(), salvagedCaches.values(), orderCaches);
@@ -277,6 +300,24 @@ public final class ExchangeView {
         if (loss != null) {
             listeners.forEach(listener -> listener.onLoss(loss));
         }
+        if (followsOrders || !isOrderFlow(record)) {
+            report(record);
+        } else {
+            for (int i = 0; i < listeners.size(); i++) {
+                listeners.get(i).onRecord(record);
+            }
+        }
+        isApplying = false;
+    }
+
+    /** Whether the record is one of the log's own, or has a command that customers send. */
+    private static boolean isOrderFlow(final JournalRecord record) {
+        return record.connection() == 0 || record.commandLength() >= MessageHeaderDecoder.ENCODED_LENGTH
+            && CustomerCommands.includes(record.buffer().getChar(
+                record.commandOffset() + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN));
+    }
+
+    private void report(final JournalRecord record) {
         final Decision decision = read(record);
         for (final Execution execution : decision.executions()) {
             withOrders.add(execution.order().symbol().id());
@@ -295,7 +336,6 @@ public final class ExchangeView {
             forgetClosed(decision.executions());
             forgetClosed(decision.copies());
         }
-        isApplying = false;
     }
 
     private void forgetClosed(final List<Execution> changes) {
@@ -326,10 +366,10 @@ public final class ExchangeView {
             if (cursor.header().eventNumber() == 0) {
                 continue;
             }
-            if (keepsHistory && cursor.templateId() == OrderExecutedDecoder.TEMPLATE_ID) {
+            if (keepsHistory && followsOrders && cursor.templateId() == OrderExecutedDecoder.TEMPLATE_ID) {
                 onExecuted(record.timeNs());
             }
-            if (!tracked.contains(cursor.header().session())) {
+            if (!tracked.contains(cursor.header().session()) || !followsOrders && !isResponse()) {
                 readPublicPart();
             } else {
                 dispatcher.dispatch(cursor.buffer(), cursor.offset(), executions);
@@ -345,6 +385,10 @@ public final class ExchangeView {
             }
         }
         return executions.end(responseId == 0 ? null : resultReader.end(responseId, responseNumber - 1));
+    }
+
+    private boolean isResponse() {
+        return cursor.header().flags().terminal();
     }
 
     /** A trade has the decimals with which its order was entered, as far as those are known. */
@@ -381,14 +425,15 @@ public final class ExchangeView {
         if (!isSettled) {
             isSettled = true;
             beginBooks();
-            view.forEachOrder(this::takeOver);
+            if (followsOrders) {
+                view.forEachOrder(this::takeOver);
+            }
         }
     }
 
     private void beginBooks() {
         if (keepsHistory) {
-            markets.beginBehind(engine.sequence(), view.instruments());
-            view.forEachOrder(markets::begunWith);
+            markets.begin(engine);
         }
     }
 

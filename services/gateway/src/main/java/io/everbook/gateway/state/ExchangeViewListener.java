@@ -4,6 +4,7 @@ import io.everbook.api.JournalRecord;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
+import org.agrona.DirectBuffer;
 
 /**
  * Receives the effects of each record, including the historical records that are read at startup. It is called on the
@@ -32,6 +33,10 @@ public interface ExchangeViewListener {
 
     /** Called when the displayed quantity at a price changes. A new level had no orders before. */
     default void onLevel(final Market market, final Side side, final Market.Level level, final boolean isNew) {
+    }
+
+    /** Called with each packet of the channel ORDERS, which is valid only during the call. */
+    default void onOrdersPacket(final DirectBuffer packet, final int offset, final int length) {
     }
 
     /** Called for each trade. */

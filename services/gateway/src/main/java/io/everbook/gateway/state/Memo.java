@@ -22,6 +22,8 @@ public final class Memo {
     public static final int TEXT = 58;
     /** Identifies a command to the gateway that sent it. */
     public static final int TICKET = 9000;
+    /** Marks a greeting, by which a connection takes over the session. */
+    public static final int GREETING = 9001;
     /** Identifies the FIX request of which a mass cancel is one part. */
     public static final int PART_OF = 9040;
     /** How many orders the parts of a completed mass cancel have cancelled. */

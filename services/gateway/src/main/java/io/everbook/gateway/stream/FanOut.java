@@ -98,7 +98,11 @@ public final class FanOut implements AutoCloseable {
 
         /** Publishes a text message. */
         public void publish(final String text) {
-            final byte[] frame = frame(text.getBytes(UTF_8));
+            publish(frame(text.getBytes(UTF_8)));
+        }
+
+        /** Publishes bytes that are already framed, and that the caller does not change afterwards. */
+        public void publish(final byte[] frame) {
             groups.values().forEach(group -> group.publish(frame));
         }
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * Writes to one WebSocket in order, whether the gateway's thread or a delivery thread owns its channel. Only the
+ * Writes to one subscriber in order, whether the gateway's thread or a delivery thread owns its channel. Only the
  * gateway's thread calls the public methods.
  */
 public final class SocketWriter {

@@ -1,4 +1,4 @@
 /**
- * Delivers the same WebSocket messages to many connections.
+ * Delivers the same messages to many connections.
  */
 package io.everbook.gateway.stream;

@@ -28,7 +28,7 @@ public final class RequestMetrics {
 
     /** How a request arrived. */
     public enum Protocol {
-        FIX, HTTP, WEBSOCKET
+        FIX, HTTP, WEBSOCKET, BINARY
     }
 
     /** What a request asks for. ORDER includes amendments and quotes. */

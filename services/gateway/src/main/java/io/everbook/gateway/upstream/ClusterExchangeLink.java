@@ -39,13 +39,11 @@ import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 
 /**
  * The link to a replicated exchange, with one connection for all sessions. The gateway's thread runs the media driver
@@ -60,7 +58,8 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     private static final long DRIVER_TIMEOUT_NS = TimeUnit.HOURS.toNanos(1);
 
     private final Int2ObjectHashMap<SessionSendQueue> queues = new Int2ObjectHashMap<>();
-    private final Set<SessionSendQueue> busy = new LinkedHashSet<>();
+    private final Deque<SessionSendQueue> busy = new ArrayDeque<>();
+    private final Deque<SessionSendQueue> served = new ArrayDeque<>();
     private final RecordView record = new RecordView();
     private final EventCursor events = new EventCursor();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -170,13 +169,19 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
 
     /** Serves the sessions' queues round-robin, so that a busy session cannot starve the others. */
     private int send(final long nowNs) {
-        int work = remarks().send(batch::add, nowNs, client.isLevel());
-        for (final SessionSendQueue queue : List.copyOf(busy)) {
+        int work = remarks().isIdle() ? 0 : remarks().send(batch::add, nowNs, client.isLevel());
+        for (int left = busy.size(); left > 0; left--) {
+            final SessionSendQueue queue = busy.removeFirst();
             final int sent = queue.send(batch, nowNs, client.isLevel());
-            if ((sent > 0 || queue.isIdle()) && busy.remove(queue) && !queue.isIdle()) {
-                busy.add(queue);
+            if (queue.isIdle()) {
+                queue.schedule(false);
+            } else {
+                (sent > 0 ? served : busy).addLast(queue);
             }
             work += sent;
+        }
+        while (!served.isEmpty()) {
+            busy.addLast(served.removeFirst());
         }
         batch.flush();
         return work;
@@ -195,10 +200,14 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
 
     @Override
     void send(final Request request, final BiConsumer<Request, String> back) {
-        final SessionSendQueue queue = queues.computeIfAbsent(
-            request.session(), (IntFunction<SessionSendQueue>) id -> new SessionSendQueue(id, back));
+        if (!queues.containsKey(request.session())) {
+            queues.put(request.session(), new SessionSendQueue(request.session(), back));
+        }
+        final SessionSendQueue queue = queues.get(request.session());
         queue.add(request);
-        busy.add(queue);
+        if (queue.schedule(true)) {
+            busy.addLast(queue);
+        }
     }
 
     @Override
@@ -267,10 +276,26 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
         recordNs = polledNs;
         exchange.onRecord(record);
         remarks().onRecord(record);
-        if (record.commandLength() >= BLOCK + LogonDecoder.BLOCK_LENGTH
-            && header.wrap(record.buffer(), record.commandOffset()).templateId() == LogonDecoder.TEMPLATE_ID) {
-            onLogon(queues.get(command.wrap(record.buffer(), record.commandOffset() + BLOCK).session()));
+        final SessionSendQueue queue = record.commandLength() < BLOCK + CommandHeaderDecoder.ENCODED_LENGTH ? null
+            : queues.get(command.wrap(record.buffer(), record.commandOffset() + BLOCK).session());
+        if (queue == null) {
+            return;
         }
+        if (header.wrap(record.buffer(), record.commandOffset()).templateId() == LogonDecoder.TEMPLATE_ID) {
+            onLogon(queue);
+        } else if (!queue.isIdle() && isDecision()) {
+            queue.onDecided(record.connection(), command.commandNumber(), polledNs);
+        }
+    }
+
+    /** Whether the record decides its command. One that is refused or repeated gets only a signal. */
+    private boolean isDecision() {
+        for (events.wrap(record); events.next();) {
+            if (events.header().flags().terminal() && events.header().eventNumber() != 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The chain before the oldest record that a site has is unknown; from the snapshot on it is the snapshot's. */
@@ -292,7 +317,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     }
 
     private void onLogon(final SessionSendQueue queue) {
-        for (events.wrap(record); queue != null && events.next();) {
+        for (events.wrap(record); events.next();) {
             if (events.templateId() == LogonAcceptedDecoder.TEMPLATE_ID) {
                 queue.onLogon(command.sendTimeNs(), record.connection(), new LogonAcceptedDecoder()
                     .wrapAndApplyHeader(events.buffer(), events.offset(), header).lastCommandNumber());

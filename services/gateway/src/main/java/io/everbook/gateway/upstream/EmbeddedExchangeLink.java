@@ -37,6 +37,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
     private static final int RECORDS_A_POLL = 2_048;
 
     private final Deque<Unsent> unsent = new ArrayDeque<>();
+    private final Deque<Unread> unread = new ArrayDeque<>();
     private final RecordView record = new RecordView();
     private final ExchangeView view;
     private final EmbeddedExchange exchange;
@@ -47,6 +48,10 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
     private boolean isCaughtUp;
 
     private record Unsent(Request request, BiConsumer<Request, String> back) {
+    }
+
+    /** A request without a ticket, and the sequence that decided it. */
+    private record Unread(Request request, long sequence) {
     }
 
     /** Creates the link. The calling thread becomes the exchange's thread. */
@@ -167,6 +172,9 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
         for (; count < RECORDS_A_POLL && !isAtEnd() && journal.next(record); count++) {
             view.onRecord(record);
             remarks().onRecord(record);
+            if (!unread.isEmpty() && unread.getFirst().sequence() == record.sequence()) {
+                unread.removeFirst().request().callback().onDecided(null);
+            }
         }
         isCaughtUp |= isAtEnd();
         return count;
@@ -223,6 +231,8 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
         }
         if (refusal != null) {
             next.back().accept(request, refusal);
+        } else if (request.ticket() == Request.NO_TICKET) {
+            unread.addLast(new Unread(request, exchange.sequence()));
         }
         return 1;
     }

@@ -34,7 +34,7 @@ public interface RequestCallback {
         return false;
     }
 
-    /** Called when the command's record has been read. */
+    /** Called when the command's record has been read. A request without a ticket gets no decision, but null. */
     void onDecided(Decision decision);
 
     /**

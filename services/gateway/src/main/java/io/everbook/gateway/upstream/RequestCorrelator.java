@@ -89,6 +89,14 @@ public final class RequestCorrelator implements ExchangeViewListener {
     }
 
     /**
+     * Submits a request without a ticket, which the caller may reuse after its outcome. Nothing is allocated for it,
+     * and it is neither counted nor abandoned here. An earlier command of the session must have had a ticket.
+     */
+    public void submit(final Request request) {
+        link.send(request, back);
+    }
+
+    /**
      * Sets a command's deadline from a time on the gateway's clock. Call it before each attempt to send.
      *
      * <p>If engine time is already past a deadline that the gateway's clock has not reached, one of the two is wrong.
@@ -172,7 +180,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
     }
 
     private void onReturned(final Request request, final String reason) {
-        if (waiting.remove(request.ticket()) != null) {
+        if (request.ticket() == Request.NO_TICKET || waiting.remove(request.ticket()) != null) {
             equipped.remove(request.session());
             request.callback().onFailed(reason, false);
         }

@@ -19,6 +19,7 @@ final class SessionSendQueue {
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long LOGON_TIMEOUT_MAX_NS = TimeUnit.SECONDS.toNanos(8);
     private static final int IN_FLIGHT_MAX = 1_024;
+    private static final long FENCED = -1;
 
     private final Deque<Request> unsent = new ArrayDeque<>(1);
     private final Deque<Request> sent = new ArrayDeque<>(1);
@@ -30,6 +31,7 @@ final class SessionSendQueue {
     private long nextNumber;
     private long sinceNs;
     private long logonTimeoutNs;
+    private boolean isScheduled;
 
     private enum State {
         UNBOUND, LOGGING_ON, BOUND
@@ -44,6 +46,13 @@ final class SessionSendQueue {
         return unsent.isEmpty() && sent.isEmpty();
     }
 
+    /** Notes whether the link has this queue in its rotation, and returns whether that is a change. */
+    boolean schedule(final boolean isInRotation) {
+        final boolean isChange = isScheduled != isInRotation;
+        isScheduled = isInRotation;
+        return isChange;
+    }
+
     void add(final Request request) {
         if (request.callback().isContinuation()) {
             unsent.addFirst(request);
@@ -55,6 +64,17 @@ final class SessionSendQueue {
     void decided(final Request request, final long nowNs) {
         sent.removeFirstOccurrence(request);
         sinceNs = nowNs;
+    }
+
+    /** Called after the exchange view has read the record that decided one of the session's commands. */
+    void onDecided(final long from, final long number, final long nowNs) {
+        if (from == connection && !sent.isEmpty() && number == nextNumber - sent.size()) {
+            final Request request = sent.removeFirst();
+            sinceNs = nowNs;
+            if (request.ticket() == Request.NO_TICKET) {
+                request.callback().onDecided(null);
+            }
+        }
     }
 
     void unbind() {
@@ -118,8 +138,10 @@ final class SessionSendQueue {
             while (!sent.isEmpty()) {
                 unsent.addFirst(sent.removeLast());
             }
-        } else if (state == State.BOUND && from != connection) {
-            state = State.UNBOUND;
+        } else if (from != connection) {
+            // That logon has fenced the commands in flight, so later records with their numbers are another sender's.
+            connection = FENCED;
+            state = state == State.BOUND ? State.UNBOUND : state;
         }
     }
 

@@ -111,7 +111,7 @@ class SessionRecoveryTest extends GatewayFixture {
     }
 
     private void logOnElsewhere(final int number) {
-        final Memo memo = new Memo().add(Outboxes.GREETING, 1).add(Outboxes.LOGON_NUMBER, number).add(Memo.TICKET, 1);
+        final Memo memo = new Memo().add(Memo.GREETING, 1).add(Outboxes.LOGON_NUMBER, number).add(Memo.TICKET, 1);
         served.exchange().submitter(ANN).submit(new Remark().memo(memo.bytes())).join();
     }
 }

@@ -57,8 +57,8 @@ class MarketsTest {
     void shouldCapALevelThatItTakesFromASnapshot() {
         final long half = 1L << 62;
         final Markets markets = new Markets(1, List.of());
-        markets.beginBehind(9,
-            List.of(new VenueView.Listing(7, InstrumentState.CONTINUOUS, 1, 1, 1, 1, 1, half, 0, null, null)));
+        markets.begunWith(
+            new VenueView.Listing(7, InstrumentState.CONTINUOUS, 1, 1, 1, 1, 1, half, 0, null, null), null, "");
         for (int id = 1; id <= 3; id++) {
             markets.begunWith(new VenueView.LiveOrder(
                 id, 0, id, 2, 7, Side.BUY, OrderType.LIMIT, TimeInForce.GTC, 1, VenueView.NO_PRICE, half, half, half));

@@ -4,6 +4,8 @@ import io.everbook.api.Remark;
 import io.everbook.gateway.state.Decision;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,6 +61,44 @@ class SessionSendQueueTest implements RequestCallback {
         queue.decided(first, 0);
         queue.add(request(3, new Part(true, true)));
         assertThat(queue.send(batch, 0, true)).as("the continuation goes first, and holds the other back").isOne();
+    }
+
+    @Test
+    void shouldRecogniseACommandWithoutATicketOnlyByItsOwnConnectionAndNumber() {
+        final List<String> outcomes = new ArrayList<>();
+        for (final String name : List.of("first", "second")) {
+            queue.add(request(Request.NO_TICKET, new Named(name, outcomes)));
+        }
+        queue.send(batch, 0, true);
+        queue.onLogon(mark + 1, OWN, 4);
+        queue.send(batch, 0, true);
+
+        queue.onDecided(OTHER, 5, 0);
+        queue.onDecided(OWN, 4, 0);
+        assertThat(outcomes).isEmpty();
+        queue.onDecided(OWN, 5, 0);
+        queue.onLogon(0, OTHER, 5);
+        // After a promotion, another gateway's connection can have the id that this one had.
+        queue.onDecided(OWN, 6, 0);
+        assertThat(outcomes).containsExactly("first");
+
+        queue.send(batch, 0, true);
+        queue.onLogon(mark + 2, OWN, 6);
+        assertThat(queue.send(batch, 0, true)).as("only the undecided command is sent again").isOne();
+        queue.onDecided(OWN, 7, 0);
+        assertThat(outcomes).containsExactly("first", "second");
+    }
+
+    private record Named(String name, List<String> outcomes) implements RequestCallback {
+        @Override
+        public void onDecided(final Decision decision) {
+            outcomes.add(name);
+        }
+
+        @Override
+        public void onFailed(final String reason, final boolean isInDoubt) {
+            throw new AssertionError(reason);
+        }
     }
 
     private record Part(boolean mayContinue, boolean isContinuation) implements RequestCallback {

@@ -67,6 +67,14 @@ public final class ServeCommand implements Callable<Integer> {
         description = "HTTP and WebSocket port, or 0 for any free port (default: ${DEFAULT-VALUE}).")
     private int jsonPort;
 
+    @Option(names = "--binary-port", paramLabel = "PORT", defaultValue = "0",
+        description = "Port of binary order entry (default: any free port).")
+    private int binaryPort;
+
+    @Option(names = "--feed-port", paramLabel = "PORT", defaultValue = "0",
+        description = "Port of the binary order-by-order feed (default: any free port).")
+    private int feedPort;
+
     @Option(names = "--admin-port", paramLabel = "PORT",
         description = "Port of the administration endpoint, which creates customers, or 0 for any free port (default:"
             + " disabled).")
@@ -108,7 +116,7 @@ public final class ServeCommand implements Callable<Integer> {
         final SandboxSecrets secrets = new SandboxSecrets(directory, adminPort);
         final GatewayConfig config =
             secrets.addTo(SandboxMarket.gatewayConfig(directory.resolve("gateway"), fixPort, jsonPort));
-        config.jsonPairNames(listsPairNames());
+        addBinaryPorts(config).jsonPairNames(listsPairNames());
         final HistoryConfig history = addHistory(config);
         SandboxMarket.SYMBOLS.forEach(history::symbol);
         try (SandboxExchange served = new SandboxExchange(directory, engine, config, ServeCommand::warn);
@@ -142,7 +150,7 @@ public final class ServeCommand implements Callable<Integer> {
             .fix(new InetSocketAddress(loopback, fixPort)).json(new InetSocketAddress(loopback, jsonPort));
         final HistoryConfig history = addHistory(config);
         final SandboxSecrets secrets = new SandboxSecrets(directory, adminPort);
-        secrets.addTo(config).jsonPairNames(listsPairNames());
+        addBinaryPorts(secrets.addTo(config)).jsonPairNames(listsPairNames());
         try (SandboxExchange served =
             new SandboxExchange(directory, engine(), config, ServeCommand::warn, market::setUp);
             HistoryWriter writer = HistoryWriter.launch(history, served.exchange())) {
@@ -151,6 +159,7 @@ public final class ServeCommand implements Callable<Integer> {
             final Gateway gateway = served.gateway();
             report.line("%s: FIX 4.4 at 127.0.0.1:%d, JSON at http://127.0.0.1:%d", venue, gateway.fixPort(),
                 gateway.jsonPort());
+            printBinaryPorts(gateway);
             secrets.startAdmin(served, report);
             report.line("%ncurl http://127.0.0.1:%d/api/v3/exchangeInfo%n", gateway.jsonPort());
             report.line("READY");
@@ -224,10 +233,23 @@ public final class ServeCommand implements Callable<Integer> {
         }
     }
 
+    private GatewayConfig addBinaryPorts(final GatewayConfig config) {
+        return config.binary(new InetSocketAddress(InetAddress.getLoopbackAddress(), binaryPort))
+            .binaryFeed(new InetSocketAddress(InetAddress.getLoopbackAddress(), feedPort));
+    }
+
+    private void printBinaryPorts(final Gateway gateway) {
+        report.line("Binary order entry on port %d, and its feed on port %d", gateway.binaryPort(),
+            gateway.binaryFeedPort());
+        report.field("binaryPort", gateway.binaryPort()).field("feedPort", gateway.binaryFeedPort());
+    }
+
     private void printConnectionDetails(final SandboxExchange served, final SandboxSecrets secrets) throws IOException {
         final Gateway gateway = served.gateway();
         final String url = "http://127.0.0.1:" + gateway.jsonPort();
-        report.line("BTC/USDT and ETH/USDT: FIX 4.4 at 127.0.0.1:%d, JSON at %s%n", gateway.fixPort(), url);
+        report.line("BTC/USDT and ETH/USDT: FIX 4.4 at 127.0.0.1:%d, JSON at %s", gateway.fixPort(), url);
+        printBinaryPorts(gateway);
+        report.line("");
         for (int id = SandboxMarket.FIRST_TRADER; id < MAKER; id++) {
             report.line("trader %d  JSON  API key %d.%s, private key %s", id, id, SandboxMarket.KEY, pem(id));
             final String secret = secrets.ofTrader(served, id, keys().resolve(id + ".hmac"));

@@ -20,7 +20,8 @@ import java.util.concurrent.Callable;
 @Command(
     name = "gateway",
     description =
-        "Compare FIX and WebSocket round-trip times with those of the Java client on three sites. Then measure one"
+        "Compare FIX, WebSocket and binary round-trip times with those of the Java client on three sites, and the"
+        + " gateway's CPU time per order. Then measure one"
         + " gateway on an embedded exchange: its throughput, and its memory with 1,000 connections and during a long"
         + " resend. With '--only start', measure its start time with a short and a long journal. With '--only logons',"
         + " measure 1,000 simultaneous FIX logons. With '--only retail', compare its throughput with and without many"

@@ -4,10 +4,14 @@ import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
 import io.everbook.cli.support.Report;
 import io.everbook.client.ExchangeClient;
+import io.everbook.gateway.sandbox.BinaryClient;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.SocketClient;
+import io.everbook.protocol.CommandRejectedDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.site.access.NewKey;
@@ -17,44 +21,88 @@ import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * Measures the time from an order to its first response at 1,000 orders per second, alternating between the Java
- * client, FIX and WebSocket. The orders are immediate-or-cancel and do not match, so the sites do the same work for
- * each protocol.
+ * client, FIX, WebSocket and the binary port. The orders are immediate-or-cancel and do not match, so the sites do the
+ * same work for each protocol. It then compares the CPU time of a gateway for FIX and JSON with that of a binary one.
  */
 final class RoundTrips {
     private static final int WARM_ORDERS = 15_000;
     private static final int ORDERS = 2_000;
     private static final int RATE = 1_000;
+    private static final int BURST = 50;
+    private static final int WARM_BURSTS = 6_000;
+    private static final int BURSTS = 1_000;
     private static final int LIBRARY = SandboxMarket.FIRST_TRADER;
 
     private RoundTrips() {
     }
 
     static void measure(final Providers providers, final int rounds, final Report report) {
-        providers.start(3, 1);
+        providers.protocols(at -> at == 0, at -> at == 1);
+        providers.start(4, 2);
         final NewKey key = NewKey.pair();
         providers.administer(List.of(SandboxMarket.key(LIBRARY, "library", key)));
         try (ExchangeClient client = providers.client(LIBRARY, LIBRARY, key.own(), new EventListener() { });
             FixClient fix = new FixClient(SocketClient.connect(providers.fixPort(0)), LIBRARY + 1, "EVERBOOK");
-            JsonClient json = JsonClient.loggedOn(providers.jsonPort(0), LIBRARY + 2, providers.signer(LIBRARY + 2))) {
+            JsonClient json = JsonClient.loggedOn(providers.jsonPort(0), LIBRARY + 2, providers.signer(LIBRARY + 2));
+            BinaryClient binary = new BinaryClient(SocketClient.connect(providers.binaryPort(1)))) {
             fix.logOn(providers.signer(LIBRARY + 1), "").receive();
+            binary.login("", 0).send('U', BinaryClient.logon(LIBRARY + 3, providers.signer(LIBRARY + 3), 0, 0));
+            GatewayLoad.require(binary.receive().type() == 'A', "the binary logon was rejected");
             final Map<String, LongConsumer> ways = new LinkedHashMap<>();
             ways.put("library", number -> order(client, number));
-            ways.put("fix", number -> order(fix, number));
+            ways.put("fix", number -> orders(fix, number, 1));
             ways.put("json", number -> order(json, number));
-            report(time(ways, rounds, client), report);
+            ways.put("binary", number -> orders(binary, number, 1));
+            final Runnable keepAlive = () -> {
+                client.poll();
+                binary.keepAlive();
+            };
+            report(time(ways, rounds, keepAlive), report);
+            compareCpu(providers, rounds, report, keepAlive,
+                List.of(number -> orders(fix, number, BURST), number -> orders(binary, number, BURST)));
         }
     }
 
+    /** Each sender enters a burst of orders at the gateway of its index, whose CPU time is measured meanwhile. */
+    private static void compareCpu(
+        final Providers providers, final int rounds, final Report report, final Runnable keepAlive,
+        final List<LongConsumer> senders) {
+        final double[][] cpuUs = new double[senders.size()][rounds];
+        long number = Integer.MAX_VALUE;
+        for (int round = -1; round < rounds; round++) {
+            for (int at = 0; at < senders.size(); at++) {
+                final Duration before = providers.gatewayCpu(at);
+                for (int burst = 0; burst < (round < 0 ? WARM_BURSTS : BURSTS); burst++, number += BURST) {
+                    senders.get(at).accept(number);
+                    keepAlive.run();
+                }
+                cpuUs[at][Math.max(0, round)] = providers.gatewayCpu(at).minus(before).toNanos() / 1e3 / BURSTS / BURST;
+            }
+        }
+        final double ratio = median(IntStream.range(0, rounds).mapToDouble(i -> cpuUs[1][i] / cpuUs[0][i]).toArray());
+        report.field("fixCpuUs", median(cpuUs[0])).field("binaryCpuUs", median(cpuUs[1]))
+            .field("binaryCpuRatio", ratio);
+        report.line("gateway CPU time per order: FIX %.1f µs, binary %.1f µs, ratio %.2f",
+            median(cpuUs[0]), median(cpuUs[1]), ratio);
+    }
+
+    private static double median(final double[] values) {
+        return Math.round(100 * DoubleStream.of(values).sorted().toArray()[values.length / 2]) / 100.0;
+    }
+
     private static Map<String, Histogram> time(
-        final Map<String, LongConsumer> ways, final int rounds, final ExchangeClient client) {
+        final Map<String, LongConsumer> ways, final int rounds, final Runnable keepAlive) {
         final Map<String, Histogram> times = new LinkedHashMap<>();
         final Pacer pacer = Pacer.perSecond(RATE);
         long number = 0;
@@ -70,7 +118,7 @@ final class RoundTrips {
                     pacer.start(System.nanoTime());
                     way.getValue().accept(++number);
                     histogram.recordValue(System.nanoTime() - pacer.advance());
-                    client.poll();
+                    keepAlive.run();
                     LockSupport.parkNanos(pacer.nextNs() - System.nanoTime());
                 }
             }
@@ -92,8 +140,7 @@ final class RoundTrips {
 
     private static void order(final ExchangeClient client, final long number) {
         final IdleStrategy idle = new BackoffIdleStrategy(10, 5, 1_000, 50_000);
-        final NewOrder order = new NewOrder().instrument(1).clientOrderId(0, number).side(Side.BUY).limit(100)
-            .quantity(100 * SandboxMarket.LOT).timeInForce(TimeInForce.IOC);
+        final NewOrder order = order(number);
         while (client.submit(order) < 0) {
             idle.idle(client.poll());
         }
@@ -102,13 +149,37 @@ final class RoundTrips {
         }
     }
 
-    private static void order(final FixClient line, final long number) {
-        line.send("D", FixClient.order("n" + number, 1, "1").replace("|59=1", "|59=3"));
-        String answer;
-        do {
-            answer = line.receive();
+    private static NewOrder order(final long number) {
+        return new NewOrder().instrument(1).clientOrderId(0, number).side(Side.BUY).limit(100)
+            .quantity(100 * SandboxMarket.LOT).timeInForce(TimeInForce.IOC);
+    }
+
+    private static void orders(final BinaryClient line, final long first, final int count) {
+        for (int i = 0; i < count; i++) {
+            line.send(order(first + i), i == count - 1);
+        }
+        for (int accepted = 0; accepted < count;) {
+            final BinaryClient.Packet event = line.receive();
+            if (event.type() != 'S') {
+                GatewayLoad.require(false, event.text());
+            } else if (event.templateId() == CommandRejectedDecoder.TEMPLATE_ID) {
+                GatewayLoad.require(false, new CommandRejectedDecoder()
+                    .wrapAndApplyHeader(event.payload(), 0, new MessageHeaderDecoder()).reason().name());
+            }
+            accepted += event.templateId() == OrderAcceptedDecoder.TEMPLATE_ID ? 1 : 0;
+        }
+    }
+
+    private static void orders(final FixClient line, final long first, final int count) {
+        for (int i = 0; i < count; i++) {
+            line.write(line.frame("D", FixClient.now(), FixClient.order("n" + (first + i), 1, "1")
+                .replace("|59=1", "|59=3")), i == count - 1);
+        }
+        for (int accepted = 0; accepted < count;) {
+            final String answer = line.receive();
             GatewayLoad.require(!answer.contains("|150=8|"), answer);
-        } while (!answer.contains("|150=0|"));
+            accepted += answer.contains("|150=0|") ? 1 : 0;
+        }
     }
 
     private static void order(final JsonClient line, final long number) {

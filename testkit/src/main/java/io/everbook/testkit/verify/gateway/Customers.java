@@ -33,6 +33,10 @@ interface Customers extends AutoCloseable {
     /** Compares what the clients received with the journal, and adds counts and differences. Ends their trading. */
     void check(JournalOrders journal, Map<String, Object> figures, List<String> failures);
 
+    /** Compares what can only be compared while nobody trades. It is called after each fault. */
+    default void checkWhilePaused(final List<String> failures) {
+    }
+
     /** Adds a failure unless the clients were explicitly notified of lost orders and fills. */
     void checkLoss(List<String> failures);
 

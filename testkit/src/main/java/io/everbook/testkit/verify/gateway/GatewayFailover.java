@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class GatewayFailover {
     /** The names of the scenarios. */
-    public static final List<String> NAMES = List.of("fix-failover", "json-failover");
+    public static final List<String> NAMES = List.of("fix-failover", "json-failover", "binary-failover");
 
     /** The default number of kills. */
     public static final int KILLS = 20;
@@ -66,10 +66,14 @@ public final class GatewayFailover {
         try (Cleanup cleanup = new Cleanup(workspace);
             Providers providers = new Providers(workspace, RunComponents.siteJava(), Providers.STANDBY)) {
             cleanup.alsoClose(providers);
+            if (name.equals(NAMES.get(2))) {
+                // Two gateways are only binary, and so follow no orders. The third serves every protocol.
+                providers.protocols(at -> at == 2, at -> true);
+            }
             providers.start(Customers.COUNT, Providers.NAMES.size());
             run = new GatewayFailover(providers, report);
-            try (Customers customers =
-                name.equals(NAMES.get(0)) ? new FixCustomers(providers) : new JsonCustomers(providers)) {
+            try (Customers customers = name.equals(NAMES.get(0)) ? new FixCustomers(providers)
+                : name.equals(NAMES.get(1)) ? new JsonCustomers(providers) : new BinaryCustomers(providers)) {
                 run.play(customers, Math.max(kills, VICTIMS.size()));
             }
         }
@@ -188,6 +192,7 @@ public final class GatewayFailover {
     private void restore(final Customers customers, final Runnable restart) {
         customers.pause(true);
         restart.run();
+        customers.checkWhilePaused(failures);
         customers.pause(false);
         Waiting.holds(() -> false, STEADY_MS);
         awaitServed(customers, "a restart");

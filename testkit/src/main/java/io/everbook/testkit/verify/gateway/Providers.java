@@ -34,12 +34,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -52,11 +54,12 @@ public final class Providers implements AutoCloseable {
     static final String STANDBY = "standby-oslo";
 
     private static final long START_MS = 120_000;
+    private static final int PORTS = 4;
     private static final String SECRET = "operator";
 
     private final Map<Integer, Signer> signers = new TreeMap<>();
     private final ChildProcess[] gateways = new ChildProcess[NAMES.size()];
-    private final int[] ports = freePorts(2 * NAMES.size());
+    private final int[] ports = freePorts(PORTS * NAMES.size());
     private final Set<Integer> ready = ConcurrentHashMap.newKeySet();
     private final Map<Integer, NewKey> passwords = new TreeMap<>();
     private final Workspace workspace;
@@ -64,6 +67,8 @@ public final class Providers implements AutoCloseable {
     private final Rig rig;
     private final ReaderKey gatewayKey;
     private MediaDriver driver;
+    private IntPredicate servesText = at -> true;
+    private IntPredicate servesBinary = at -> false;
 
     /**
      * Prepares the sites without starting them.
@@ -139,8 +144,23 @@ public final class Providers implements AutoCloseable {
 
     /** Writes the configuration file of a gateway. */
     Path gatewayFile(final int at) {
-        return gatewayKey.configure("gateway", "gateway-" + NAMES.get(at), "fix.listen=127.0.0.1:" + fixPort(at),
+        final String text = String.join("\n", "fix.listen=127.0.0.1:" + fixPort(at),
             "json.listen=127.0.0.1:" + jsonPort(at), "json.weight=0", "json.orders=0");
+        final String binary =
+            "binary.listen=127.0.0.1:" + binaryPort(at) + "\nbinary.feedListen=127.0.0.1:" + feedPort(at);
+        return gatewayKey.configure("gateway", "gateway-" + NAMES.get(at),
+            servesText.test(at) ? text : "", servesBinary.test(at) ? binary : "");
+    }
+
+    /** Selects, by their providers' indexes, the gateways for FIX and JSON and those with the binary ports. */
+    public void protocols(final IntPredicate text, final IntPredicate binary) {
+        servesText = text;
+        servesBinary = binary;
+    }
+
+    /** {@return the CPU time that the gateway of a provider has used} */
+    public Duration gatewayCpu(final int at) {
+        return ProcessHandle.of(gateways[at].pid()).flatMap(process -> process.info().totalCpuDuration()).orElseThrow();
     }
 
     void startGateway(final int at) {
@@ -175,7 +195,7 @@ public final class Providers implements AutoCloseable {
     /** Kills the standby once it has caught up, so that it misses everything that the members decide from now on. */
     void cutOffStandby() {
         final long decided;
-        try (JournalReader journal = Journals.open(workspace.journal(rig.leader().name()))) {
+        try (JournalReader journal = Journals.open(leaderJournal())) {
             decided = journal.lastSequence();
         }
         final SiteProcess standby = rig.site(STANDBY);
@@ -195,7 +215,11 @@ public final class Providers implements AutoCloseable {
 
     /** Reads the orders in the leader's journal. */
     JournalOrders journal() {
-        return JournalOrders.read(workspace.journal(rig.leader().name()));
+        return JournalOrders.read(leaderJournal());
+    }
+
+    Path leaderJournal() {
+        return workspace.journal(rig.leader().name());
     }
 
     Workspace workspace() {
@@ -227,7 +251,7 @@ public final class Providers implements AutoCloseable {
      * @param at the index of the provider.
      */
     public int fixPort(final int at) {
-        return ports[2 * at];
+        return ports[PORTS * at];
     }
 
     /**
@@ -236,7 +260,16 @@ public final class Providers implements AutoCloseable {
      * @param at the index of the provider.
      */
     public int jsonPort(final int at) {
-        return ports[2 * at + 1];
+        return ports[PORTS * at + 1];
+    }
+
+    /** {@return the binary order entry port of a provider's gateway} */
+    public int binaryPort(final int at) {
+        return ports[PORTS * at + 2];
+    }
+
+    int feedPort(final int at) {
+        return ports[PORTS * at + 3];
     }
 
     /** {@return the signer of a participant's requests} */

@@ -1,4 +1,4 @@
-package io.everbook.gateway.fix;
+package io.everbook.gateway.transport;
 
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +12,7 @@ class ThrottledLogTest {
     @Test
     void shouldLimitLinesPerMinuteAndCountTheRest() {
         final List<String> lines = new ArrayList<>();
-        final ThrottledLog log = new ThrottledLog(lines::add, 0);
+        final ThrottledLog log = new ThrottledLog("FIX", lines::add, 0);
         IntStream.range(0, 1_000).forEach(i -> log.warn("client " + i / 2));
         log.tick(ThrottledLog.PERIOD_NS - 1);
         assertThat(lines).hasSize(ThrottledLog.LINES_MAX).doesNotHaveDuplicates();
