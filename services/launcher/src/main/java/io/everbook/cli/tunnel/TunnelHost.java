@@ -1,5 +1,7 @@
 package io.everbook.cli.tunnel;
 
+import io.everbook.api.internal.IpSyntax;
+
 /**
  * A host in the tunnel.
  *
@@ -11,6 +13,11 @@ package io.everbook.cli.tunnel;
 record TunnelHost(String name, String address, String endpoint, String publicKey) {
     boolean isSite() {
         return endpoint != null;
+    }
+
+    /** Whether the endpoint is a host name instead of an IP address. */
+    boolean hasName() {
+        return isSite() && IpSyntax.isName(address(endpoint));
     }
 
     /** Returns the address as a single-host network in CIDR notation. */

@@ -22,21 +22,38 @@ final class WireGuardFile {
         """;
     private static final String KEY = "PostUp = wg set %i private-key /etc/wireguard/%i.key\n";
 
+    /**
+     * wg-quick waits for every name in an Endpoint line, and one lost peer would keep the tunnel down. This loop looks
+     * each name up separately while the interface exists, whenever its peer has had no recent handshake. The line must
+     * not contain the character that starts a comment.
+     */
+    private static final String LOOKUP = """
+        # Looks up the peers' names in the background, so that the tunnel starts without them and follows their changes.
+        PostUp = while peers=$(wg show %i latest-handshakes); do while read -r key time; do \
+        name=$(sed -n "s|^. Endpoint of $key: ||p" /etc/wireguard/%i.conf); \
+        [[ -z $name ]] || (($(date +%s) - time < 135)) || \
+        WG_ENDPOINT_RESOLUTION_RETRIES=0 timeout 30 wg set %i peer "$key" endpoint "$name" & \
+        done <<<"$peers"; sleep 5; done </dev/null &>/dev/null &
+        """;
+
     private WireGuardFile() {
     }
 
     /** Renders the file of one host, given all hosts in the tunnel. Clients peer only with sites. */
     static String render(final TunnelHost host, final List<TunnelHost> hosts, final int mtu) {
+        final List<TunnelHost> peers =
+            hosts.stream().filter(peer -> peer != host && (peer.isSite() || host.isSite())).toList();
         return HEAD.formatted(host.name(), TunnelFiles.INTERFACE, host.network(), mtu)
             + (host.isSite() ? LISTENS.formatted(host.port()) : "")
             + KEY
-            + hosts.stream().filter(peer -> peer != host && (peer.isSite() || host.isSite()))
-                .map(WireGuardFile::peer).collect(Collectors.joining());
+            + (peers.stream().anyMatch(TunnelHost::hasName) ? LOOKUP : "")
+            + peers.stream().map(WireGuardFile::peer).collect(Collectors.joining());
     }
 
     private static String peer(final TunnelHost peer) {
+        final String endpoint = peer.hasName() ? "# Endpoint of " + peer.publicKey() + ": " : "Endpoint = ";
         return "\n# " + peer.name() + "\n[Peer]\nPublicKey = " + peer.publicKey() + "\n"
-            + (peer.isSite() ? "Endpoint = " + peer.endpoint() + "\n" : "")
+            + (peer.isSite() ? endpoint + peer.endpoint() + "\n" : "")
             + "AllowedIPs = " + peer.network() + "\n";
     }
 }

@@ -57,6 +57,16 @@ class NetworkCommandTest {
     }
 
     @Test
+    void shouldNotMakeTheStartOfTheTunnelWaitForAName() {
+        assertThat(run(PUBLIC_KEYS, List.of("--site", "a", "--endpoint", "a=198.51.100.1:51820", "--endpoint",
+            "b=b.example.com:443", "--endpoint", "c=[2001:db8::3]:51820"))).as(said).isZero();
+
+        assertThat(said.lines().filter(line -> line.startsWith("Endpoint")))
+            .containsExactly("Endpoint = [2001:db8::3]:51820");
+        assertThat(said).contains("# Endpoint of " + KEYS[1] + ": b.example.com:443", "endpoint \"$name\" &");
+    }
+
+    @Test
     void shouldAdmitASiteThatTheConfigurationDoesNotListYet() {
         assertThat(run(ENDPOINTS, PUBLIC_KEYS, List.of("--members", MEMBERS + "; d=3@10.9.0.4:9020", "--site", "a",
             "--endpoint", "d=192.0.2.4:51820", "--key", "d=" + KEYS[3]))).as(said).isZero();
