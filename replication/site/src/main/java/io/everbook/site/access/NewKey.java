@@ -8,6 +8,7 @@ import java.security.Key;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
+import java.security.spec.NamedParameterSpec;
 import java.util.HexFormat;
 
 /**
@@ -22,8 +23,30 @@ public record NewKey(String own, String known) {
 
     /** {@return a new Ed25519 key pair} */
     public static NewKey pair() {
+        return pair(new SecureRandom());
+    }
+
+    /**
+     * Derives what the sites store from an existing credential.
+     *
+     * @param own a private key or a secret, without the participant's id.
+     * @throws EverbookException if a private key is malformed.
+     */
+    public static NewKey of(final String own) {
+        if (!own.startsWith(Credentials.KEY)) {
+            return new NewKey(own, SecretDigest.slow(own));
+        }
+        if (!own.matches(Credentials.KEY + "\\p{XDigit}{64}")) {
+            throw new EverbookException("a private key must have 64 hexadecimal digits after " + Credentials.KEY);
+        }
+        return pair(new Seed(HexFormat.of().parseHex(own.substring(Credentials.KEY.length()))));
+    }
+
+    private static NewKey pair(final SecureRandom random) {
         try {
-            final KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+            final KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");
+            generator.initialize(NamedParameterSpec.ED25519, random);
+            final KeyPair pair = generator.generateKeyPair();
             return new NewKey(Credentials.KEY + hex(pair.getPrivate()), Credentials.KEY + hex(pair.getPublic()));
         } catch (final GeneralSecurityException ex) {
             throw new EverbookException("this Java runtime lacks Ed25519; use one that has it", ex);
@@ -42,5 +65,21 @@ public record NewKey(String own, String known) {
     private static String hex(final Key key) {
         final byte[] encoded = key.getEncoded();
         return HexFormat.of().formatHex(encoded, encoded.length - KEY_LENGTH, encoded.length);
+    }
+
+    /** The JDK derives a public key only while it generates the private one, which is the random bytes themselves. */
+    private static final class Seed extends SecureRandom {
+        private static final long serialVersionUID = 1L;
+
+        private final byte[] privateKey;
+
+        Seed(final byte[] privateKey) {
+            this.privateKey = privateKey;
+        }
+
+        @Override
+        public void nextBytes(final byte[] bytes) {
+            System.arraycopy(privateKey, 0, bytes, 0, bytes.length);
+        }
     }
 }

@@ -2,7 +2,7 @@ package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
 import io.everbook.logging.Log;
-
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -38,7 +38,8 @@ public final class SavedText {
 
     /** {@return its text, without a byte order mark} */
     public static String read(final String what, final Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+        // The wrapper hides the stream's own readNBytes, which seeks on some JDKs and so fails for a pipe.
+        try (InputStream in = new FilterInputStream(Files.newInputStream(file)) { }) {
             final byte[] bytes = in.readNBytes(LENGTH_MAX);
             if (in.read() >= 0) {
                 throw new IllegalArgumentException("it is longer than 16 MiB");

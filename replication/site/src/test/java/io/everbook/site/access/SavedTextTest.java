@@ -1,12 +1,7 @@
 package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
+import io.everbook.testing.Suite;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -62,6 +63,17 @@ class SavedTextTest {
         assertThat(read("cluster.secret=\"a # b\"\ndir=/disk #2/ann's", StandardCharsets.UTF_8))
             .isEqualTo(Map.of("cluster.secret", "\"a # b\"", "dir", "/disk #2/ann's"));
         assertThat(doubts).isEmpty();
+    }
+
+    @Test
+    @Tag(Suite.SYSTEM)
+    void shouldReadAPipe() throws IOException, InterruptedException {
+        final Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        final Process writer = new ProcessBuilder("sh", "-c", "printf a=1 >\"$0\"", pipe.toString()).start();
+
+        assertThat(SavedText.read("the file", pipe)).isEqualTo("a=1");
+        assertThat(writer.waitFor()).isZero();
     }
 
     private Properties read(final String text, final Charset charset) throws IOException {

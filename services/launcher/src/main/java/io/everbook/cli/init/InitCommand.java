@@ -8,6 +8,7 @@ import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.access.NewKey;
+import io.everbook.site.access.SavedText;
 import io.everbook.site.state.SiteDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,6 +54,10 @@ public final class InitCommand implements Callable<Integer> {
         description = "Copy the settings of another site's configuration file, except site.*, readers and readers.*."
             + " The options --members and --standbys override the copied values.")
     private Path like;
+
+    @Option(names = "--operator-key", paramLabel = "FILE",
+        description = "Authorise this existing operator's key instead of generating one, as for a restore.")
+    private Path operatorKey;
 
     @Option(names = "--readers", paramLabel = "LIST",
         description = "Readers to run in the site's process, separated by commas: outcomes, market-data, drop-copy"
@@ -110,7 +115,7 @@ public final class InitCommand implements Callable<Integer> {
     private void init(final DefaultDirectories places) throws IOException {
         final Path file = absolute(to, places.configurations()).resolve(site + ".properties");
         final ConfigDraft draft = draft(places);
-        final NewKey key = like == null ? addSecrets(draft) : null;
+        final NewKey key = addSecrets(draft);
         final SiteConfig config = draft.check();
         requireFirstOrAlike(config);
         final UserPrincipal owner = owner();
@@ -139,13 +144,26 @@ public final class InitCommand implements Callable<Integer> {
         return draft;
     }
 
-    private static NewKey addSecrets(final ConfigDraft draft) {
-        final byte[] secret = new byte[SECRET_LENGTH];
-        new SecureRandom().nextBytes(secret);
-        final NewKey key = NewKey.pair();
-        draft.set("cluster.secret", HexFormat.of().formatHex(secret));
-        draft.set("auth.1", key.known());
+    /** Returns the operator's key if one is generated, and null otherwise. */
+    private NewKey addSecrets(final ConfigDraft draft) {
+        if (like == null) {
+            final byte[] secret = new byte[SECRET_LENGTH];
+            new SecureRandom().nextBytes(secret);
+            draft.set("cluster.secret", HexFormat.of().formatHex(secret));
+        }
+        if (operatorKey != null) {
+            final String[] fields = SavedText.secret("--operator-key", operatorKey).split(":", 2);
+            require(fields.length == 2 && fields[0].matches("[0-9]{1,9}"),
+                "--operator-key: " + operatorKey + " must contain PARTICIPANT:SECRET, as written by 'everbook key'");
+            draft.set("auth." + fields[0], NewKey.of(fields[1]).known());
+        }
+        final NewKey key = generatesKey() ? NewKey.pair() : null;
+        draft.set("auth.1", key == null ? null : key.known());
         return key;
+    }
+
+    private boolean generatesKey() {
+        return like == null && operatorKey == null;
     }
 
     /** Prevents each host from generating its own cluster secret, with which the sites could not connect. */
@@ -224,7 +242,7 @@ public final class InitCommand implements Callable<Integer> {
 
     private void printCreated(final Path file, final SiteConfig config, final UserPrincipal owner) {
         final String role = config.standbys().isStandby() ? "STANDBY" : "MEMBER";
-        final String key = like == null ? keyBeside(file).toString() : null;
+        final String key = generatesKey() ? keyBeside(file).toString() : null;
         report.field("site", site).field("member", config.member()).field("role", role)
             .field("config", file.toString()).field("data", config.directory().toString()).field("operatorKey", key)
             .field("owner", owner == null ? System.getProperty("user.name") : owner.getName());
@@ -237,7 +255,7 @@ public final class InitCommand implements Callable<Integer> {
 
     private void printProfile(final Path profile, final boolean isAdded) {
         report.field("profile", isAdded ? profile.toString() : null);
-        if (like == null) {
+        if (generatesKey()) {
             report.line(isAdded ? "operator's profile: %s" : "%s was kept, and may name another exchange", profile);
         }
     }
@@ -279,7 +297,7 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private boolean addsProfile(final Path file) {
-        return like == null && !Files.exists(profileBeside(file), LinkOption.NOFOLLOW_LINKS);
+        return generatesKey() && !Files.exists(profileBeside(file), LinkOption.NOFOLLOW_LINKS);
     }
 
     private static Path profileBeside(final Path file) {

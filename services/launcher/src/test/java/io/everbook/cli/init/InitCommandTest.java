@@ -66,6 +66,19 @@ class InitCommandTest {
     }
 
     @Test
+    void shouldAuthoriseAnExistingOperatorKeyUnderANewClusterSecret() {
+        final Path key = first().resolveSibling("operator.key");
+
+        assertThat(init("solo", "--members", "solo=0@10.9.0.1:9000", "--operator-key", key.toString())).as(said)
+            .isZero();
+
+        assertThat(SavedText.properties("the file", file("solo")).getProperty("auth.1")).isNotNull()
+            .isEqualTo(SavedText.properties("the file", file("aws")).getProperty("auth.1"));
+        assertThat(secret("solo")).isNotEqualTo(secret("aws"));
+        assertThat(file("solo").resolveSibling("operator.key")).doesNotExist();
+    }
+
+    @Test
     void shouldNameTheValidRiskChecks() {
         assertThat(init("aws", "--members", MEMBERS, "--risk", "cash")).isEqualTo(2);
 
