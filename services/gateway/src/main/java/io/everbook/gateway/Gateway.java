@@ -13,7 +13,9 @@ import io.everbook.gateway.upstream.ExchangeLink;
 import io.everbook.logging.FatalErrors;
 import io.everbook.logging.Log;
 
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -147,6 +149,11 @@ public final class Gateway implements AutoCloseable {
     /** {@return the used share of each capacity limit, by the name of its setting; empty until the gateway is ready} */
     public Map<String, Double> limitsUsed() {
         return agent.limitsUsed();
+    }
+
+    /** {@return when the TLS certificate chain in use expires, or nothing without TLS} */
+    public Optional<Instant> certificateExpiry() {
+        return Optional.ofNullable(agent.certificateExpiry());
     }
 
     /**

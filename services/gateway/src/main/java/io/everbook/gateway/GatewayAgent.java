@@ -35,6 +35,7 @@ import org.agrona.concurrent.IdleStrategy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -82,6 +83,7 @@ final class GatewayAgent implements AutoCloseable {
     private boolean isDraining;
     private long servedNs;
     private long tickedNs = System.nanoTime() - TICK_NS;
+    private volatile Instant certificateExpiry;
     private volatile GatewayStatus status = new GatewayStatus(notReady, 0, 0, 0, 0, 0);
 
     GatewayAgent(
@@ -102,6 +104,7 @@ final class GatewayAgent implements AutoCloseable {
         }
         lockDirectory();
         final SslContext tls = config.certificate == null ? null : Listeners.tls(config.certificate, config.privateKey);
+        certificateExpiry = tls == null ? null : Listeners.expiry(config.certificate);
         adminPorts = new Listeners(loop, tls, AdminServer.CONNECTIONS_MAX, AdminServer.CONNECTIONS_MAX);
         ports = new Listeners(
             loop, tls, config.maxConnections, config.maxConnectionsOfAddress, config.balancer.proxies,
@@ -317,6 +320,10 @@ final class GatewayAgent implements AutoCloseable {
 
     GatewayStatus status() {
         return status;
+    }
+
+    Instant certificateExpiry() {
+        return certificateExpiry;
     }
 
     @Override

@@ -13,18 +13,19 @@ import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
-import javax.net.ssl.SSLContext;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -138,6 +139,8 @@ class BadInputTest extends GatewayFixture {
             "subjectAltName=IP:127.0.0.1", "-keyout", key.toString(), "-out", certificate.toString());
         final InetSocketAddress anyPort = new InetSocketAddress("127.0.0.1", 0);
         restart(gatewayConfig().binary(anyPort).binaryFeed(anyPort).tls(certificate, key));
+        assertThat(served.gateway().certificateExpiry().orElseThrow())
+            .isBetween(Instant.now().plus(Duration.ofDays(29)), Instant.now().plus(Duration.ofDays(30)));
         final SSLContext trusting = ((JdkSslContext) SslContextBuilder.forClient().trustManager(certificate.toFile())
             .build()).context();
 

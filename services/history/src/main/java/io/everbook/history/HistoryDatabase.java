@@ -5,11 +5,14 @@ import io.everbook.history.sql.HostSockets;
 import io.everbook.journal.Platform;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
+import org.postgresql.jdbc.SslMode;
+import org.postgresql.ssl.DefaultJavaSSLFactory;
 import org.sqlite.JDBC;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.SQLiteOpenMode;
 
+import java.io.File;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,6 +21,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -120,11 +124,21 @@ public final class HistoryDatabase {
             settings.setProperty("targetServerType", isWriter ? "primary" : "preferPrimary");
             settings.setProperty("socketFactory", HostSockets.class.getName());
         }
+        if (needsDefaultAuthorities(given)) {
+            PGProperty.SSL_FACTORY.set(settings, DefaultJavaSSLFactory.class.getName());
+        }
         final Connection connection = new Driver().connect(url, settings);
         if (!PGProperty.SOCKET_TIMEOUT.isPresent(given)) {
             connection.setNetworkTimeout(Runnable::run, isWriter ? WRITER_TIMEOUT_MS : 0);
         }
         return connection;
+    }
+
+    /** The driver knows only libpq's files, so it would refuse even a server with a public certificate. */
+    private static boolean needsDefaultAuthorities(final Properties given) throws SQLException {
+        return SslMode.of(given).verifyCertificate()
+            && Stream.of(PGProperty.SSL_ROOT_CERT, PGProperty.SSL_CERT).noneMatch(file -> file.isPresent(given))
+            && !new File(System.getProperty("user.home"), ".postgresql/root.crt").exists();
     }
 
     private void loadSqlite() throws SQLException {

@@ -25,6 +25,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -42,10 +44,12 @@ public final class HistoryWriter implements AutoCloseable {
     private static final long MIN_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long MAX_RETRY_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long CLOSE_TIMEOUT_SECONDS = 10;
+    private static final int MAX_WARNINGS = 100;
     private static final String CATCHING_UP = "the history writer has not caught up with the journal yet";
 
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Set<String> warnings = new HashSet<>();
     private final Progress progress = new Progress();
     private final ResponseTimeout responseTimeout = new ResponseTimeout();
     private final HistoryConfig config;
@@ -53,9 +57,9 @@ public final class HistoryWriter implements AutoCloseable {
     private final RecordSource source;
     private final int partition;
     private final Thread thread;
-    private Archiver archiver;
     private long retryNs = MIN_RETRY_NS;
-    private String lastWarning = "";
+    private boolean hasFailed;
+    private volatile Archiver archiver;
     private volatile Connection connection;
     private volatile String problem = CATCHING_UP;
     private volatile boolean isClosing;
@@ -135,15 +139,16 @@ public final class HistoryWriter implements AutoCloseable {
         try (Connection opened = database.connect(true)) {
             connection = opened;
             responseTimeout.onConnected(opened);
-            Schema.migrate(opened);
             final Sql sql = new Sql(opened);
+            Schema.open(sql, this::warnOnce);
             final Timeline timeline = new Timeline(sql, progress, config.acceptsGap, config::warn);
             if (timeline.isReplaced()) {
                 return true;
             }
             write(sql, timeline);
         } catch (final SQLException | DatabaseException ex) {
-            retryAfter("the history database " + database + " is not available: " + responseTimeout.onFailure(ex));
+            retryAfter("the history database " + database + " is not available: " + responseTimeout.onFailure(ex)
+                + DatabaseException.remedy(ex));
         } catch (final RestartException ex) {
             retryAfter(ex.getMessage() + "; the history writer rebuilds its state");
         }
@@ -159,11 +164,12 @@ public final class HistoryWriter implements AutoCloseable {
             while (!isClosing) {
                 final int work = agent.poll();
                 if (agent.hasCaughtUp() && !problem.isEmpty()) {
-                    if (!lastWarning.isEmpty()) {
+                    if (hasFailed) {
                         Log.of(HistoryWriter.class).info("the history writer has recovered and caught up");
                     }
                     problem = "";
-                    lastWarning = "";
+                    hasFailed = false;
+                    warnings.clear();
                     retryNs = MIN_RETRY_NS;
                     responseTimeout.reset(connection);
                     ready.complete(null);
@@ -182,13 +188,26 @@ public final class HistoryWriter implements AutoCloseable {
     private void retryAfter(final String reason) {
         problem = HistoryConfig.reworded(reason);
         if (!isClosing) {
-            if (!reason.equals(lastWarning)) {
-                lastWarning = reason;
-                config.warn(reason);
-            }
+            hasFailed = true;
+            warnOnce(reason);
             LockSupport.parkNanos(retryNs);
             retryNs = Math.min(2 * retryNs, MAX_RETRY_NS);
         }
+    }
+
+    /** A problem is reported again only after the writer has recovered. */
+    private void warnOnce(final String text) {
+        if (warnings.size() == MAX_WARNINGS) {
+            warnings.clear();
+        }
+        if (warnings.add(text)) {
+            config.warn(text);
+        }
+    }
+
+    /** {@return whether the last attempt to export and drop an expired partition has failed} */
+    public boolean isRetentionFailing() {
+        return archiver != null && archiver.isFailing();
     }
 
     /** {@return the writer's current status} */

@@ -59,6 +59,41 @@ class PostgresWriterTest extends WriterContract {
     }
 
     @Test
+    void shouldNameAPublicationThatTheMigrationWouldBreakAndThenWriteUnderIt() throws IOException, SQLException {
+        trade(random, 50);
+        downgrade();
+        rows("CREATE PUBLICATION everything FOR ALL TABLES");
+
+        assertThatThrownBy(this::write).hasMessageContaining("the publication everything");
+        assertThat(rows("SELECT MAX(version) FROM history_schema")).containsExactly("2");
+
+        rows("DROP PUBLICATION everything");
+        write();
+        rows("CREATE PUBLICATION everything FOR ALL TABLES");
+        trade(random, 50);
+        write();
+        assertThat(contents(database)).isEqualTo(fresh());
+    }
+
+    @Test
+    void shouldFillANewDatabaseThatIsPublished() {
+        rows("CREATE PUBLICATION everything FOR ALL TABLES");
+        trade(random, 50);
+        write();
+
+        assertThat(contents(database)).isEqualTo(fresh());
+    }
+
+    @Test
+    void shouldRefuseANewDatabaseThatCannotStoreAllText() {
+        rows("CREATE DATABASE latin ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
+        database = HistoryDatabase.of(postgres.url().replace("/postgres?", "/latin?"));
+
+        assertThatThrownBy(this::write).hasMessageContainingAll("the encoding LATIN1", "createdb --encoding UTF8");
+        assertThat(rows("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")).isEmpty();
+    }
+
+    @Test
     void shouldCopyDecimalsOfAnyLengthAndScale() throws SQLException {
         final List<String> expected = new ArrayList<>();
         try (Connection connection = database.connect()) {

@@ -18,9 +18,6 @@ import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
 import io.everbook.protocol.Side;
 import io.everbook.testing.Suite;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -39,6 +36,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,10 +66,10 @@ abstract class StorageContract extends PerpetualsContract {
         assertThat(pages()).isEqualTo(expected);
 
         rows("CREATE TABLE balance_events (obstacle INTEGER)");
+        assertThatThrownBy(this::write).hasMessageContainingAll("is unchanged", "already exists", "rename or drop");
+        assertThat(pages()).isEqualTo(expected);
+        rows("DROP TABLE balance_events");
         try (HistoryWriter writer = launch(config("writer"))) {
-            awaitWarning("already exists");
-            assertThat(pages()).isEqualTo(expected);
-            rows("DROP TABLE balance_events");
             caughtUp(writer);
             assertThat(pages()).isEqualTo(expected);
             trade(random, 150);
@@ -105,9 +104,11 @@ abstract class StorageContract extends PerpetualsContract {
         try (HistoryWriter writer = launch(config("writer").retention(Duration.ofDays(1), archive))) {
             caughtUp(writer);
             awaitWarning("cannot be moved");
+            assertThat(writer.isRetentionFailing()).isTrue();
             assertThat(contents(database)).isEqualTo(before);
             Files.delete(archive);
             await(() -> rows("SELECT * FROM history_partitions WHERE state = 'DROPPED'").size() == 3);
+            assertThat(writer.isRetentionFailing()).isFalse();
         }
 
         assertThat(rows("SELECT * FROM history_partitions WHERE state = 'FULL'")).hasSize(1);

@@ -11,16 +11,16 @@ import io.everbook.gateway.state.SessionOrderCache;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.testing.Suite;
-import org.agrona.IoUtil;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -191,6 +191,18 @@ abstract class WriterContract extends StorageContract {
         assertThatThrownBy(this::write).hasMessageContaining("schema version 99, but this build uses version 3");
         assertThat(contents(database)).isEqualTo(before);
         assertThat(rows("SELECT writer FROM history_position")).containsExactly("1");
+    }
+
+    @Test
+    void shouldNotMigrateTheDatabaseOfAnotherExchange() throws IOException, SQLException {
+        downgrade();
+        exchange.close();
+        IoUtil.delete(home().toFile(), false);
+        open();
+        submit(OPERATOR, new DefineParticipant().participant(ANN));
+
+        assertThatThrownBy(this::write).hasMessageContaining("belongs to another exchange");
+        assertThat(rows("SELECT MAX(version) FROM history_schema")).containsExactly("2");
     }
 
     @Test

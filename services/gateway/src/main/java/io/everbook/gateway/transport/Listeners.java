@@ -14,14 +14,24 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Opens the listening sockets of the protocol servers, reads PROXY protocol headers, adds TLS and enforces the
@@ -32,6 +42,8 @@ public final class Listeners implements AutoCloseable {
     public static final int UNSENT_MAX = 1 << 20;
 
     private static final int BACKLOG = 4_096;
+    private static final Pattern PEM_CERTIFICATE =
+        Pattern.compile("-+BEGIN CERTIFICATE-+[^-]+-+END CERTIFICATE-+");
     private static final long WARNING_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final List<Channel> servers = new ArrayList<>();
@@ -65,6 +77,20 @@ public final class Listeners implements AutoCloseable {
         } catch (final IOException | IllegalArgumentException ex) {
             throw new EverbookException("TLS needs certificates and a PKCS#8 key without a password, both as PEM: "
                 + ex.getMessage(), ex);
+        }
+    }
+
+    /** {@return the earliest expiry among the certificates in a PEM file, or null if it cannot be parsed} */
+    public static Instant expiry(final Path certificate) {
+        try {
+            // The file may also hold the key, which the parser would refuse.
+            final String chain = PEM_CERTIFICATE.matcher(Files.readString(certificate, StandardCharsets.ISO_8859_1))
+                .results().map(MatchResult::group).collect(Collectors.joining("\n"));
+            return CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(chain.getBytes(StandardCharsets.ISO_8859_1))).stream()
+                .map(each -> ((X509Certificate) each).getNotAfter().toInstant()).min(Instant::compareTo).orElse(null);
+        } catch (final IOException | CertificateException ex) {
+            return null;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.everbook.history.retention;
 
+import io.everbook.history.sql.DatabaseException;
 import io.everbook.history.sql.Partition;
 import io.everbook.history.sql.Sql;
 import io.everbook.logging.Log;
@@ -7,6 +8,7 @@ import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -30,6 +32,7 @@ public final class Archiver implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile Connection connection;
     private volatile boolean isClosing;
+    private volatile String failure = "";
 
     /** How long full partitions stay in the database, and where their files go. */
     public record Settings(Duration period, Path directory) {
@@ -70,10 +73,14 @@ public final class Archiver implements AutoCloseable {
                     + expired.export(settings.directory()));
             }
             expired.drop();
+            failure = "";
             return true;
         } catch (final Exception ex) {
-            if (!isClosing) {
-                warnings.accept("old history cannot be moved to " + settings.directory() + " yet: " + ex);
+            if (!isClosing && !failure.equals(ex.toString())) {
+                failure = ex.toString();
+                warnings.accept("old history cannot be moved to " + settings.directory() + " yet: " + ex
+                    + (ex instanceof SQLException || ex instanceof DatabaseException ? DatabaseException.remedy(ex)
+                        : "; check the permissions and the free space of history.archiveDir"));
             }
             return false;
         }
@@ -91,8 +98,14 @@ public final class Archiver implements AutoCloseable {
             if (oldest != null) {
                 return oldest;
             }
+            failure = "";
             LockSupport.parkNanos(PAUSE_NS);
         }
+    }
+
+    /** Whether the last step has failed. Any thread may ask. */
+    public boolean isFailing() {
+        return !failure.isEmpty();
     }
 
     private void checkRunning() {

@@ -2,7 +2,6 @@ package io.everbook.history.sql;
 
 import io.everbook.api.EverbookException;
 
-import java.sql.SQLException;
 import java.util.List;
 
 /**
@@ -19,9 +18,13 @@ final class ReplacedTables {
         + DEPENDENTS + " AND c.relkind = 'v'";
     private static final String OBSTACLES = "SELECT 'the materialized view ' || c.oid::regclass" + DEPENDENTS
         + " AND c.relkind = 'm' UNION SELECT pg_describe_object(classid, objid, 0) FROM pg_depend WHERE classid IN"
-        + " ('pg_policy'::regclass, 'pg_proc'::regclass, 'pg_publication_rel'::regclass, 'pg_trigger'::regclass)"
+        + " ('pg_policy'::regclass, 'pg_proc'::regclass, 'pg_trigger'::regclass)"
         + " AND refobjid IN " + TABLES + " UNION SELECT 'the foreign key ' || conname FROM pg_constraint"
-        + " WHERE confrelid IN " + TABLES;
+        + " WHERE confrelid IN " + TABLES + " UNION SELECT 'the publication ' || pubname FROM pg_publication_tables"
+        + " WHERE schemaname = current_schema AND tablename IN " + TABLES.replace("::regclass", "");
+    private static final String FOREIGN_VIEWS = "SELECT DISTINCT 'ALTER VIEW ' || c.oid::regclass || ' OWNER TO '"
+        + " || quote_ident(current_user)" + DEPENDENTS + " AND c.relkind = 'v'"
+        + " AND NOT pg_has_role(c.relowner, 'USAGE')";
     private static final String GRANTS = "SELECT 'GRANT SELECT ' || columns || ' ON ' || ? || ' TO ' || CASE grantee"
         + " WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END FROM (SELECT oid, '' AS columns, relacl AS acl"
         + " FROM pg_class UNION ALL SELECT attrelid, '(' || quote_ident(attname) || ')', attacl FROM pg_attribute) t,"
@@ -31,16 +34,23 @@ final class ReplacedTables {
     }
 
     /** Prepares the renaming, and returns the statements that must follow it. */
-    static List<String> prepare(final Sql sql) {
+    static List<String> prepare(final Sql sql, final boolean isNew) {
         if (sql.isSqlite()) {
             sql.execute("PRAGMA legacy_alter_table = ON");
             return List.of();
         }
-        final List<String> obstacles = sql.list(row -> row.getString(1), OBSTACLES);
+        // A subscriber to a new database learns of the tables under their final names.
+        final List<String> obstacles = isNew ? List.of() : sql.list(row -> row.getString(1), OBSTACLES);
         if (!obstacles.isEmpty()) {
             throw new EverbookException("schema version 3 of the history replaces orders, executions, trades, fills"
                 + " and postings with views, so these would miss new rows: " + String.join(", ", obstacles)
                 + ". Drop them, and start the history writer again");
+        }
+        final List<String> foreign = sql.list(row -> row.getString(1), FOREIGN_VIEWS);
+        if (!foreign.isEmpty()) {
+            throw new EverbookException("the migration of the history must redefine your views, which only their owner"
+                + " may do. Run this as a superuser, start the history writer again, and then take them back: "
+                + String.join("; ", foreign));
         }
         sql.execute("LOCK TABLE history_schema, history_position");
         final List<String> statements = sql.list(row -> row.getString(1), VIEWS);
@@ -50,19 +60,6 @@ final class ReplacedTables {
         statements.addAll(grants(sql, "open_orders", "orders"));
         statements.addAll(grants(sql, "history_partitions, history_first_trades", "history_checksums"));
         return statements;
-    }
-
-    /** Runs one of those statements. Trying again cannot help if it is invalid or not permitted. */
-    static void complete(final Sql sql, final String statement) {
-        try {
-            sql.execute(statement);
-        } catch (final DatabaseException ex) {
-            if (ex.getCause() instanceof SQLException cause && String.valueOf(cause.getSQLState()).startsWith("42")) {
-                throw new EverbookException("the migration of the history cannot " + statement.split(" AS ")[0] + " ("
-                    + cause.getMessage() + "): drop that view, and create it again after the migration", ex);
-            }
-            throw ex;
-        }
     }
 
     private static List<String> grants(final Sql sql, final String on, final String like) {

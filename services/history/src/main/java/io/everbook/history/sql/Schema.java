@@ -10,6 +10,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +28,11 @@ public final class Schema {
     public static final String OMISSIONS = "history_omissions";
 
     private static final int FIRST_WITH_VIEWS = 3;
+    /** PostgreSQL refuses to change the rows of a published table that has neither a key nor a replica identity. */
+    private static final String UNIDENTIFIED = "SELECT oid::regclass::text FROM pg_class WHERE relkind = 'r'"
+        + " AND relreplident = 'd' AND EXISTS (SELECT FROM pg_publication) AND COALESCE(pg_partition_root(oid), oid)"
+        + " IN ('history_position'::regclass, 'open_orders'::regclass, 'order_events'::regclass,"
+        + " 'balance_events'::regclass)";
 
     private Schema() {
     }
@@ -42,31 +48,77 @@ public final class Schema {
     }
 
     /**
+     * Checks that a writer can use the database, and creates the tables in an empty one. Any other database stays as it
+     * is, because it may belong to another exchange.
+     *
+     * @throws EverbookException if the database has a newer version, or is empty and cannot store all text.
+     */
+    public static void open(final Sql sql, final Consumer<String> warnings) {
+        final int found = knownVersion(sql);
+        final String encoding = sql.isSqlite() ? "UTF8" : sql.one(row -> row.getString(1), "SHOW server_encoding");
+        // SQL_ASCII stores any bytes unchanged.
+        if (!List.of("UTF8", "SQL_ASCII").contains(encoding)) {
+            final String problem = "the history database has the encoding " + encoding + ", which cannot store every"
+                + " name: use one from 'createdb --encoding UTF8 --template template0'";
+            if (found == 0) {
+                throw new EverbookException(problem);
+            }
+            warnings.accept(problem + ", and move the rows there with pg_dump");
+        }
+        if (found == 0) {
+            migrate(sql);
+        }
+    }
+
+    /**
      * Brings the database to this build's version in one transaction, whose duration does not depend on the number of
      * rows. Close the connection after a failure.
      *
-     * @throws EverbookException if the database has a newer version.
+     * @throws EverbookException if the database has a newer version, or an object is in the way.
      */
-    public static void migrate(final Connection connection) throws SQLException {
-        final int found = version(connection);
-        if (found > VERSION) {
-            throw new EverbookException(mismatch(found));
-        }
-        final Sql sql = new Sql(connection);
+    public static void migrate(final Sql sql) {
+        final int found = knownVersion(sql);
         sql.alter(() -> {
             if (found == 0) {
                 sql.execute("CREATE TABLE history_schema (version INTEGER PRIMARY KEY)");
             }
-            IntStream.rangeClosed(found + 1, VERSION).forEach(version -> apply(sql, version));
+            IntStream.rangeClosed(found + 1, VERSION).forEach(version -> apply(sql, version, found == 0));
+            if (!sql.isSqlite()) {
+                sql.list(row -> row.getString(1), UNIDENTIFIED)
+                    .forEach(table -> change(sql, "ALTER TABLE " + table + " REPLICA IDENTITY FULL"));
+            }
         });
     }
 
-    private static void apply(final Sql sql, final int version) {
+    private static int knownVersion(final Sql sql) {
+        final int found = sql.call(Schema::version);
+        if (found > VERSION) {
+            throw new EverbookException(mismatch(found));
+        }
+        return found;
+    }
+
+    private static void apply(final Sql sql, final int version, final boolean isNew) {
         // The key makes a concurrent migration fail.
         sql.execute("INSERT INTO history_schema VALUES (" + version + ")");
-        final List<String> following = version == FIRST_WITH_VIEWS ? ReplacedTables.prepare(sql) : List.of();
-        Stream.of(Word.expand(script(version, sql.isSqlite())).split(";")).forEach(sql::execute);
-        following.forEach(statement -> ReplacedTables.complete(sql, statement));
+        final List<String> following = version == FIRST_WITH_VIEWS ? ReplacedTables.prepare(sql, isNew) : List.of();
+        Stream.concat(Stream.of(Word.expand(script(version, sql.isSqlite())).split(";")), following.stream())
+            .forEach(statement -> change(sql, statement));
+    }
+
+    /** Trying again cannot help if a name is taken, or the statement is invalid or not permitted. */
+    private static void change(final Sql sql, final String statement) {
+        try {
+            sql.execute(statement);
+        } catch (final DatabaseException ex) {
+            final String state = String.valueOf(((SQLException) ex.getCause()).getSQLState());
+            if (state.startsWith("42") || ex.getMessage().contains("already")) {
+                throw new EverbookException("the history database is unchanged, because the writer cannot "
+                    + statement.strip().split(" AS | \\(")[0] + " (" + ex.getMessage() + "): rename or drop the object"
+                    + " that is in the way, or make the writer's user its owner, and start the writer again", ex);
+            }
+            throw ex;
+        }
     }
 
     static boolean isSqlite(final Connection connection) throws SQLException {

@@ -8,6 +8,7 @@ public final class Progress {
     long claim;
     /** The checksum of a record of an old generation that a later promotion or restore is known to have kept. */
     long confirmedChecksum;
+    private boolean hasConnected;
     private volatile long sequence;
     private volatile long completeMs = System.currentTimeMillis();
     private volatile long rows;
@@ -35,6 +36,15 @@ public final class Progress {
     /** Returns how often this writer has voided records. */
     public long losses() {
         return losses;
+    }
+
+    /** A writer that has just started must not make an old database look current. */
+    void onConnected(final Position stored) {
+        if (!hasConnected && stored.sequence() > 0) {
+            completeMs = Math.min(completeMs, TimeUnit.NANOSECONDS.toMillis(stored.timeNs()));
+        }
+        hasConnected = true;
+        sequence = 0;
     }
 
     void onVerified(final long verified) {

@@ -6,6 +6,7 @@ import io.everbook.api.JournalRecord;
 import io.everbook.api.Xxh64;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.history.sql.Checksums;
+import io.everbook.history.sql.Schema;
 import io.everbook.history.sql.Sql;
 import io.everbook.journal.RecordLayout;
 
@@ -30,6 +31,7 @@ public final class Timeline {
     private Position position;
     private long writer;
     private boolean isClaimed;
+    private boolean isMigrated;
     /** The first differing record, if it may come from sites that a promotion has replaced. */
     private Position doubted;
 
@@ -41,7 +43,7 @@ public final class Timeline {
         this.messages = messages;
         checksums = sql.call(Checksums::new);
         position = read();
-        progress.onVerified(0);
+        progress.onConnected(position);
     }
 
     private Position read() {
@@ -137,7 +139,16 @@ public final class Timeline {
         }
     }
 
+    /** Must be called only when a record has proved that the database belongs to this exchange. */
+    void migrate() {
+        if (!isMigrated) {
+            Schema.migrate(sql);
+            isMigrated = true;
+        }
+    }
+
     private void claim() {
+        migrate();
         final long next = writer + 1;
         // Set first, because the update may succeed although its response is lost.
         progress.claim = next;

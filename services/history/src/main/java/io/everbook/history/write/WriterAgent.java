@@ -90,6 +90,7 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
         }
         final boolean isCommitting = sql.isBusy();
         if (!isCommitting && isHandedOver()) {
+            timeline.migrate();
             if (isIdle) {
                 onIdle();
             }

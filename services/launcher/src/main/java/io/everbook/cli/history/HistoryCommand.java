@@ -1,7 +1,7 @@
 package io.everbook.cli.history;
 
 import io.everbook.cli.support.ExitCode;
-import io.everbook.cli.support.ListenAddress;
+import io.everbook.cli.support.MetricsOptions;
 import io.everbook.cli.support.Report;
 import io.everbook.console.MetricsServer;
 import io.everbook.history.HistoryConfig;
@@ -13,7 +13,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -27,9 +26,8 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE", description = "Configuration file of the history writer.")
     private Path config;
 
-    @Option(names = "--metrics", paramLabel = "[IP:]PORT", converter = ListenAddress.class,
-        description = "Serve /metrics, /health/live and /health/ready at this address. The default IP is 127.0.0.1.")
-    private InetSocketAddress metrics;
+    @Mixin
+    private MetricsOptions metrics;
 
     @Mixin
     private Report report;
@@ -43,7 +41,8 @@ public final class HistoryCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "Missing required option: '--config=FILE'");
         }
         try (HistoryWriter writer = HistoryWriter.launch(HistoryConfig.load(config));
-            MetricsServer server = metrics == null ? null : HistoryMetrics.serve(metrics, writer::status)) {
+            MetricsServer server = metrics.serve(
+                address -> HistoryMetrics.serve(address, writer::status, writer::isRetentionFailing))) {
             Runtime.getRuntime().addShutdownHook(new Thread(writer::close, "history-close"));
             if (server != null) {
                 report.line("METRICS port=%d", server.port());

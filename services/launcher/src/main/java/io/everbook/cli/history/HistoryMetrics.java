@@ -6,7 +6,9 @@ import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
@@ -20,12 +22,17 @@ final class HistoryMetrics {
     private HistoryMetrics() {
     }
 
-    static MetricsServer serve(final InetSocketAddress address, final Supplier<HistoryStatus> status) {
+    static MetricsServer serve(
+        final InetSocketAddress address, final Supplier<HistoryStatus> status, final BooleanSupplier retentionFails) {
         final HistoryMetrics metrics = new HistoryMetrics();
         metrics.gauge("ready", "1 if the writer is connected to the database and has caught up since.",
             () -> status.get().isReady() ? 1 : 0);
         metrics.gauge("lag_seconds", "Age of the database's contents.", () -> status.get().lagNs() / NANOS_PER_SECOND);
         metrics.gauge("sequence", "Sequence of the last committed record.", () -> status.get().sequence());
+        metrics.gauge("retention_failing", "1 if an expired partition cannot be exported or dropped.",
+            () -> retentionFails.getAsBoolean() ? 1 : 0);
+        metrics.gauge("start_timestamp_seconds", "Start time of the process.",
+            () -> ManagementFactory.getRuntimeMXBean().getStartTime() / 1e3);
         metrics.counter("rows_total", "Rows written.", () -> status.get().rows());
         metrics.counter("losses_total", "Times that lost records were voided.", () -> status.get().losses());
         return new MetricsServer(address, metrics.registry, () -> status.get().problem());

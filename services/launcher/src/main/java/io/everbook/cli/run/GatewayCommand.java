@@ -1,7 +1,7 @@
 package io.everbook.cli.run;
 
 import io.everbook.cli.support.ExitCode;
-import io.everbook.cli.support.ListenAddress;
+import io.everbook.cli.support.MetricsOptions;
 import io.everbook.cli.support.Report;
 import io.everbook.console.MetricsServer;
 import io.everbook.gateway.Gateway;
@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -21,9 +20,8 @@ public final class GatewayCommand implements Callable<Integer> {
         description = "Configuration file of the gateway.")
     private Path config;
 
-    @Option(names = "--metrics", paramLabel = "[IP:]PORT", converter = ListenAddress.class,
-        description = "Serve /metrics, /health/live and /health/ready at this address. The default IP is 127.0.0.1.")
-    private InetSocketAddress metrics;
+    @Mixin
+    private MetricsOptions metrics;
 
     @Mixin
     private Report report;
@@ -34,8 +32,8 @@ public final class GatewayCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Gateway gateway = Gateway.launch(GatewayConfig.load(config));
-            MetricsServer server = metrics == null ? null
-                : GatewayMetrics.serve(metrics, gateway::status, gateway::limitsUsed, gateway.requests())) {
+            MetricsServer server = metrics.serve(address -> GatewayMetrics.serve(address, gateway::status,
+                gateway::limitsUsed, gateway.requests(), gateway.certificateExpiry().orElse(null)))) {
             Runtime.getRuntime().addShutdownHook(new Thread(gateway::drain, "gateway-drain"));
             if (server != null) {
                 report.line("METRICS port=%d", server.port());

@@ -11,7 +11,9 @@ import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -30,11 +32,17 @@ final class GatewayMetrics {
 
     static MetricsServer serve(
         final InetSocketAddress address, final Supplier<GatewayStatus> status,
-        final Supplier<Map<String, Double>> limits, final RequestMetrics requests) {
+        final Supplier<Map<String, Double>> limits, final RequestMetrics requests, final Instant certificateExpiry) {
         final GatewayMetrics metrics = new GatewayMetrics(status);
         metrics.gauge("ready", "1 if the gateway is ready to serve clients.", now -> now.isReady() ? 1 : 0);
         metrics.gauge("connections", "Open client connections.", GatewayStatus::connections);
         metrics.gauge("commands_waiting", "Commands that are not yet decided.", GatewayStatus::commandsWaiting);
+        metrics.gauge("start_timestamp_seconds", "Start time of the process.",
+            now -> ManagementFactory.getRuntimeMXBean().getStartTime() / 1_000);
+        if (certificateExpiry != null) {
+            metrics.gauge("certificate_expiry_timestamp_seconds", "End of the TLS certificate chain's validity.",
+                now -> certificateExpiry.getEpochSecond());
+        }
         metrics.counter("commands_total", "Commands of this gateway that were decided.",
             GatewayStatus::commandsDecided);
         metrics.counter("records_total", "Sequence of the last record that the gateway has read.",

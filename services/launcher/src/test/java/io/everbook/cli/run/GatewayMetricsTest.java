@@ -5,16 +5,16 @@ import io.everbook.console.MetricsServer;
 import io.everbook.gateway.GatewayStatus;
 import io.everbook.gateway.transport.RequestMetrics;
 import io.everbook.protocol.Reason;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,13 +29,15 @@ class GatewayMetricsTest {
         orders.record(1_000_000, null);
         orders.record(499_000_000, Reason.THROTTLED);
         try (MetricsServer server = GatewayMetrics.serve(new ListenAddress().convert("0"), () -> status,
-            () -> Map.of("engine.maxSessions", 0.5), requests)) {
+            () -> Map.of("engine.maxSessions", 0.5), requests, Instant.ofEpochSecond(900))) {
             assertThat(ask(server, "GET", "/health/ready")).isEqualTo("503 reading the journal\n");
             status = new GatewayStatus("", 9, 2, 0, 0, 4);
 
             assertThat(ask(server, "GET", "/health/ready")).isEqualTo("200 ready\n");
             assertThat(ask(server, "GET", "/metrics"))
                 .contains("everbook_gateway_connections 2.0", "everbook_gateway_commands_total 4.0",
+                    "everbook_gateway_certificate_expiry_timestamp_seconds 900.0",
+                    "everbook_gateway_start_timestamp_seconds 1",
                     "everbook_gateway_limit_used_ratio{limit=\"engine.maxSessions\"} 0.5");
             assertThat(ask(server, "GET", "/metrics").replace('"', '\'')).contains(
                 "everbook_gateway_requests_total{kind='order',protocol='fix'} 2.0",

@@ -37,7 +37,7 @@ final class FilledDatabase {
     /** To save time, the partitions bypass the write-ahead log. Their size must be even. */
     static void fill(final String url, final long rows, final int partitionRows) throws SQLException {
         try (Connection database = DriverManager.getConnection(url)) {
-            Schema.migrate(database);
+            Schema.migrate(new Sql(database));
             final Sql sql = new Sql(database);
             for (long first = 1; first <= rows; first += partitionRows) {
                 final Partition partition =
