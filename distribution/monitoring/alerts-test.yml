@@ -492,3 +492,71 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookUnwatched"}', value: 1}]
+
+  - name: the history writer exits at once, and each start resets its lag
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_history_lag_seconds{instance="w"}', values: '0x40'}
+      - {series: 'everbook_history_ready{instance="w"}', values: '0x40'}
+      - {series: 'everbook_history_start_timestamp_seconds{instance="w"}', values: '0+60x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="EverbookHistoryLagging"}', value: 1}
+          - {labels: '{alertname="EverbookProcessRestarting"}', value: 1}
+
+  - name: a service never starts, and a member is down
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'up{job="everbook",instance="w"}', values: '0x40'}
+      - {series: 'up{job="other",instance="x"}', values: '0x40'}
+      - {series: 'everbook_site_up{site="b",kind="member"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="EverbookProcessDown"}', value: 2}
+
+  - name: a site and a gateway keep restarting, and another site is restarted once
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_jvm_start_timestamp_seconds{site="a"}', values: '0+60x40'}
+      - {series: 'everbook_jvm_start_timestamp_seconds{site="b"}', values: '0x25 9x14'}
+      - {series: 'everbook_gateway_start_timestamp_seconds{instance="g"}', values: '0+60x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="EverbookProcessRestarting"}', value: 2}
+
+  - name: retention fails, and one of two certificates expires soon
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_history_retention_failing', values: '1x40'}
+      - {series: 'everbook_gateway_certificate_expiry_timestamp_seconds{instance="g"}', values: '1200000x40'}
+      - {series: 'everbook_gateway_certificate_expiry_timestamp_seconds{instance="h"}', values: '1300000x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="EverbookCertificateExpiring"}', value: 1}
+          - {labels: '{alertname="EverbookRetentionFailing"}', value: 1}
+
+  - name: no backup ever succeeds
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x400'}
+      - {series: 'everbook_backup_timestamp_seconds{site="a"}', values: '0x400'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5h
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 390m
+        exp_samples:
+          - {labels: '{alertname="EverbookNoBackup"}', value: 1}

@@ -265,7 +265,8 @@ groups:
       - alert: EverbookHistoryLagging
         expr: >-
           min(everbook_history_lag_seconds) > 5
-          or (count(last_over_time(everbook_history_lag_seconds[1d])) unless count(everbook_history_lag_seconds))
+          or (count(last_over_time(everbook_history_lag_seconds[1d]))
+          unless count(everbook_history_lag_seconds unless everbook_history_ready == 0))
         for: 2m
         labels:
           severity: warning
@@ -275,6 +276,41 @@ groups:
           action: >-
             Read the log of 'everbook history', and check the database. Act before the sites delete the missing records.
           runbook: docs/operate/history.md#when-something-fails
+
+      - alert: EverbookRetentionFailing
+        expr: max(max_over_time(everbook_history_retention_failing[5m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The history writer cannot export or drop expired rows, so the database keeps growing.
+          action: >-
+            Read the cause in the log of 'everbook history', and check the space in history.archiveDir.
+          runbook: docs/operate/history.md#retention
+
+      - alert: EverbookCertificateExpiring
+        expr: max by (instance) (last_over_time(everbook_gateway_certificate_expiry_timestamp_seconds[1h])) - time() < 14 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The TLS certificate of the gateway {{ $labels.instance }} expires within 14 days, or has expired.
+          action: >-
+            Replace the files in tls.certificate and tls.key, and restart the gateways one at a time.
+          runbook: docs/operate/monitor.md#absent-and-restarting-processes
+
+      - alert: EverbookNoBackup
+        expr: max(everbook_leader_present) unless max(max_over_time(everbook_backup_timestamp_seconds[7d])) > 0
+        for: 6h
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            No backup of the exchange has succeeded.
+          action: >-
+            Start 'everbook backup --follow', or read its log.
+          runbook: docs/operate/backup.md#start-a-backup
 
       # The range keeps the alert firing when the site that was backed up no longer responds.
       - alert: EverbookBackupOld
@@ -396,6 +432,37 @@ groups:
           action: >-
             Run 'everbook perpetual show', and look for negative equity, a pause or a final settlement.
           runbook: docs/operate/troubleshooting.md#equity-is-negative-or-withdrawals-are-suspended
+
+      # The next two alerts stand in for all those that an absent or restarting process cannot raise. They look at a period, so
+      # that a short life does not reset them.
+      - alert: EverbookProcessDown
+        expr: >-
+          (avg by (instance) (avg_over_time(up{job=~"everbook.*"}[2m])) < 0.5
+          or max by (site) (avg_over_time(everbook_site_up{kind="member"}[2m])) < 0.5)
+          and on () count(everbook_leader_present)
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.instance }}{{ $labels.site }} is down most of the time, so its own alerts cannot fire.
+          action: >-
+            Read the process's log with 'journalctl -u "everbook-*"'. If it is retired, remove its scrape target.
+          runbook: docs/operate/monitor.md#absent-and-restarting-processes
+
+      - alert: EverbookProcessRestarting
+        expr: >-
+          max by (site) (changes(everbook_jvm_start_timestamp_seconds[15m])) > 3
+          or max by (instance) (changes(everbook_gateway_start_timestamp_seconds[15m])) > 3
+          or max by (instance) (changes(everbook_history_start_timestamp_seconds[15m])) > 3
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.instance }}{{ $labels.site }} keeps restarting, which resets its own alerts.
+          action: >-
+            Find the reason for its exits with 'journalctl -u "everbook-*"'.
+          runbook: docs/operate/monitor.md#absent-and-restarting-processes
 
       - alert: EverbookUnwatched
         expr: absent(everbook_leader_present)

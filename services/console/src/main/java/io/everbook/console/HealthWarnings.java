@@ -46,6 +46,12 @@ final class HealthWarnings {
                 cluster.spare() >= 0 ? "A quorum is available and is electing a"
                 + " leader."
                 : "Start the members. If they cannot be recovered: everbook promote --config FILE --reason TEXT");
+        } else if (cluster.members().size() == 1) {
+            // After a promotion or a restore, a sole member is not the operator's choice.
+            if (cluster.config().members().size() > 1) {
+                add("The exchange has only one member, whose failure would stop it.",
+                    "Add members: everbook replace --config FILE --with NAME,NAME");
+            }
         } else if (cluster.spare() == 0) {
             add("One more member failure will stop the exchange.", "Restore the other members first.");
         }

@@ -6,6 +6,7 @@ import io.prometheus.metrics.exporter.httpserver.HTTPServer;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -22,7 +24,8 @@ import java.util.function.Supplier;
  */
 public final class MetricsServer implements AutoCloseable {
     private final Map<String, Function<String, Reply>> routes;
-    private final HTTPServer server;
+    private final PrometheusRegistry registry;
+    private final List<HTTPServer> servers = new CopyOnWriteArrayList<>();
 
     /**
      * Starts the server.
@@ -45,9 +48,24 @@ public final class MetricsServer implements AutoCloseable {
         routes = new HashMap<>(more);
         routes.put("/health/live", query -> Reply.text(200, "live"));
         routes.put("/health/ready", query -> readiness(notReady.get()));
+        this.registry = registry;
+        listen(address);
+    }
+
+    /**
+     * Serves the same port on another IP address too.
+     *
+     * @param address an address of this machine.
+     * @throws EverbookException if it cannot be bound.
+     */
+    public void listenAlso(final InetAddress address) {
+        listen(new InetSocketAddress(address, port()));
+    }
+
+    private void listen(final InetSocketAddress address) {
         try {
-            server = HTTPServer.builder().inetAddress(address.getAddress()).port(address.getPort()).registry(registry)
-                .defaultHandler(this::handle).buildAndStart();
+            servers.add(HTTPServer.builder().inetAddress(address.getAddress()).port(address.getPort())
+                .registry(registry).defaultHandler(this::handle).buildAndStart());
         } catch (final IOException ex) {
             throw new EverbookException("cannot listen on " + address.getHostString() + ":" + address.getPort() + ": "
                 + ex.getMessage(), ex);
@@ -86,11 +104,11 @@ public final class MetricsServer implements AutoCloseable {
 
     /** {@return the TCP port on which the server listens} */
     public int port() {
-        return server.getPort();
+        return servers.get(0).getPort();
     }
 
     @Override
     public void close() {
-        server.close();
+        servers.forEach(HTTPServer::close);
     }
 }

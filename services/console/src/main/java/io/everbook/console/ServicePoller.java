@@ -1,5 +1,7 @@
 package io.everbook.console;
 
+import io.everbook.console.RequestWindow.Requests;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -50,7 +52,7 @@ final class ServicePoller implements AutoCloseable {
     }
 
     /** A number is null unless the service has reported it. */
-    record Status(String address, String state, Long connections, Long sequence, Long lagMs) {
+    record Status(String address, String state, Long connections, Long sequence, Long lagMs, Requests requests) {
     }
 
     ServicePoller(final Kind kind, final Collection<InetSocketAddress> services) {
@@ -63,9 +65,10 @@ final class ServicePoller implements AutoCloseable {
         for (final InetSocketAddress service : services) {
             final String host = service.getHostString();
             final String address = (host.contains(":") ? '[' + host + ']' : host) + ':' + service.getPort();
-            latest.put(address, new Status(address, "being queried", null, null, null));
+            latest.put(address, new Status(address, "being queried", null, null, null, null));
+            final RequestWindow window = new RequestWindow();
             threads.scheduleWithFixedDelay(
-                () -> latest.put(address, poll(address)), 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+                () -> latest.put(address, poll(address, window)), 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -79,20 +82,23 @@ final class ServicePoller implements AutoCloseable {
                 "Check its output, and that this is its --metrics address."));
     }
 
-    private Status poll(final String address) {
+    private Status poll(final String address, final RequestWindow window) {
         final Map<String, Double> values = new HashMap<>();
+        final Requests requests;
         try {
-            METRIC.matcher(read(address)).results().filter(metric -> metric.group(1).equals(kind.prefix))
+            final String text = read(address);
+            requests = window.add(text, System.nanoTime());
+            METRIC.matcher(text).results().filter(metric -> metric.group(1).equals(kind.prefix))
                 .forEach(metric -> values.put(metric.group(2), Double.parseDouble(metric.group(3))));
         } catch (final IOException | IllegalArgumentException ex) {
-            return new Status(address, "unreachable", null, null, null);
+            return new Status(address, "unreachable", null, null, null, null);
         }
         final Double ready = values.get("ready");
         final Long lagMs = whole(values.get("lag_seconds"), 1_000);
         final String state = ready == null ? "not recognised" : ready != 1 ? "not ready"
             : lagMs != null && lagMs > MAX_LAG_MS ? "lagging" : "ready";
         return new Status(address, state, whole(values.get("connections"), 1), whole(values.get(kind.sequence), 1),
-            lagMs);
+            lagMs, requests);
     }
 
     private static Long whole(final Double value, final int factor) {

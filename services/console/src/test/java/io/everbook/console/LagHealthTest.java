@@ -25,6 +25,19 @@ class LagHealthTest {
         }
     }
 
+    @Test
+    void shouldNotAdviseRestoringMembersThatDoNotExist() {
+        try (TestCluster sites = new TestCluster("sole-health")) {
+            sites.set("cluster.members", "alpha=0@" + sites.ingressEndpoint(0));
+            final ClusterView sole =
+                new ClusterView(SiteConfig.load(sites.writeConfig(0)), Map.of(0, status(0, Beacon.LEADER, 0)));
+
+            assertThat(sole.spare()).isZero();
+            assertThat(HealthWarnings.of(sole, List.of()).toString()).doesNotContain("member");
+            sites.succeeded();
+        }
+    }
+
     private static Map<Integer, PeerStatus> statuses(final long lagging) {
         return Map.of(
             0, status(0, Beacon.LEADER, 0), 1, status(1, Beacon.FOLLOWER, 0), 2, status(2, Beacon.FOLLOWER, lagging));

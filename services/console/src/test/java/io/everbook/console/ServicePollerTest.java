@@ -49,7 +49,7 @@ class ServicePollerTest {
         try (MetricsServer server = new MetricsServer(new InetSocketAddress(loopback, 0), registry, () -> "");
             ServicePoller poller = new ServicePoller(
                 ServicePoller.Kind.HISTORY_WRITER, List.of(new InetSocketAddress(loopback, server.port())))) {
-            await(() -> poller.statuses().toString().contains("state=ready, connections=null, sequence=42, lagMs=1]"));
+            await(() -> poller.statuses().toString().contains("state=ready, connections=null, sequence=42, lagMs=1,"));
             isBehind.set(true);
             await(() -> poller.statuses().toString().contains("lagMs=7250"));
             await(() -> poller.concerns().anyMatch(concern -> concern.what().matches("History writer .* is lagging.")));

@@ -41,8 +41,9 @@ public final class AlertDrill {
     public static final String NAME = "alerts";
 
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
-    /** With the drill's short durations, any change of the leader may raise this alert. */
-    private static final String EVENTS_DROPPED = "EverbookEventsDropped";
+    /** With the drill's short durations and frequent kills, these alerts may fire in any step. */
+    private static final Set<String> INCIDENTAL =
+        Set.of("EverbookEventsDropped", "EverbookNoBackup", "EverbookProcessDown", "EverbookProcessRestarting");
     /** The drill does not cause these alerts, so only the promtool tests cover them. */
     private static final Set<String> NOT_CAUSED =
         Set.of("EverbookLimitNear", "EverbookEngineTimeAhead", "EverbookMemberLagging",
@@ -50,7 +51,7 @@ public final class AlertDrill {
             "EverbookOrdersRefused", "EverbookLogicOutdated", "EverbookHistoryLagging",
             "EverbookExtensionFailed", "EverbookInstrumentUnpriced", "EverbookGatewayDown", "EverbookRequestsFailing",
             "EverbookOrdersRejected", "EverbookOrdersSlow", "EverbookNotServing", "EverbookMemberAside",
-            EVENTS_DROPPED);
+            "EverbookRetentionFailing", "EverbookCertificateExpiring");
     private static final Market MARKET = Market.orderly(1, session -> new GeneratedFlow(1, session));
     private static final int RATE = 1_000;
     private static final long LOGON_MS = 20_000;
@@ -137,7 +138,8 @@ public final class AlertDrill {
             expect("a follower forgets a command, and halts", "EverbookChainsUnequal", "EverbookOneLossFromStop");
         }
         Prometheus.alerts().stream().filter(alert -> fired.values().stream().noneMatch(some -> some.contains(alert)))
-            .filter(alert -> !NOT_CAUSED.contains(alert)).forEach(alert -> failures.add(alert + " never fired"));
+            .filter(alert -> !NOT_CAUSED.contains(alert) && !INCIDENTAL.contains(alert))
+            .forEach(alert -> failures.add(alert + " never fired"));
         report.field("fired", fired);
         return failures;
     }
@@ -232,7 +234,7 @@ public final class AlertDrill {
     private Set<String> pollAlerts(final Set<String> seen) {
         LockSupport.parkNanos(POLL_INTERVAL_NS);
         seen.addAll(prometheus.firing());
-        seen.remove(EVENTS_DROPPED);
+        seen.removeAll(INCIDENTAL);
         return seen;
     }
 }
