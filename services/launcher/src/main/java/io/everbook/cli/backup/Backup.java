@@ -139,13 +139,11 @@ public final class Backup {
      * @throws DamagedBackupException if an object is damaged.
      */
     public void readAfter(final long sequence, final Consumer<RecordView> records) {
-        for (final Timeline.Piece piece : timeline.pieces(sequence, end.sequence())) {
-            piece.segment().read(catalogue.store, record -> {
-                if (record.sequence() > sequence && record.sequence() <= piece.last()) {
-                    records.accept(record);
-                }
-            });
-        }
+        Timeline.Piece.readAll(catalogue.store, timeline.pieces(sequence, end.sequence()), record -> {
+            if (record.sequence() > sequence) {
+                records.accept(record);
+            }
+        });
     }
 
     List<List<Long>> gaps() {

@@ -17,18 +17,23 @@ import java.util.function.Consumer;
  * so a writer can be killed at any time, and several can share a target. Not thread-safe.
  */
 public final class BackupWriter {
-    private static final int OBJECT_BYTES = 8 << 20;
+    static final int OBJECT_BYTES = 8 << 20;
     /** New records are copied after this many parts of a snapshot, so that a large one does not delay them. */
     private static final int PARTS_PER_TURN = 8;
+    private static final int DELETIONS_PER_COPY = 16;
 
     private final Path directory;
     private final Source source;
     private final ObjectStore store;
+    /** Deletes versions, because a delete marker would free nothing. */
+    private final ObjectStore allVersions;
     private final Consumer<String> warnings;
     private final int objectBytes;
     private final BranchWatch watch;
     /** The segments of this history that the target already held, and that the copy has not passed yet. */
     private final Deque<Segment> stored = new ArrayDeque<>();
+    private final Deque<String> superseded = new ArrayDeque<>();
+    private Compaction compaction;
     private Set<String> storedParts;
     private long exchange;
     private long next;
@@ -54,6 +59,7 @@ public final class BackupWriter {
         this.store = store;
         this.warnings = warnings;
         this.objectBytes = objectBytes;
+        allVersions = store.withVersions(text -> { });
         source = new Source(directory);
         watch = new BranchWatch(store, source);
     }
@@ -82,7 +88,29 @@ public final class BackupWriter {
         if (refusal != null) {
             throw refusal;
         }
+        compact();
         return copied.sequence();
+    }
+
+    /** Takes a short step, so that new records are not delayed. 'backup prune' does whatever fails here. */
+    private void compact() {
+        try {
+            if (!compaction.mergeNext(copied.timeNs()) && superseded.isEmpty()) {
+                superseded.addAll(compaction.nextSuperseded(copied.timeNs()));
+            }
+        } catch (final TargetException ex) {
+            warnings.accept("small objects are not merged: " + ex.getMessage());
+        }
+        try {
+            for (int i = 0; i < DELETIONS_PER_COPY && !superseded.isEmpty(); i++) {
+                if (!allVersions.delete(superseded.poll()).isGone()) {
+                    superseded.clear();
+                }
+            }
+        } catch (final TargetException refused) {
+            // A backup's key should not have the right to delete, so this is no fault.
+            superseded.clear();
+        }
     }
 
     /** Returns the last sequence of a copy that has succeeded, or has ended with a {@link BranchException}. */
@@ -112,6 +140,8 @@ public final class BackupWriter {
         stored.clear();
         stored.addAll(source.matching(catalogue.segments, Segment::last, segment -> segment.end().checksum()));
         exchange = claim(catalogue, owner, extent);
+        compaction = new Compaction(store, stored, warnings);
+        superseded.clear();
         storedParts = new HashSet<>(catalogue.snapshotParts);
         copied = null;
         copiedSnapshot = null;
@@ -130,6 +160,10 @@ public final class BackupWriter {
             throw new ForeignTargetException(store + " has lost its header, and holds no object that this key can"
                 + " read; use an empty directory or prefix");
         }
+        if (found == 0 && stored.isEmpty() && hidesAnotherBackup(proposed)) {
+            throw new ForeignTargetException(store + " was emptied, but its earlier versions hold a backup of another"
+                + " exchange or with another key, which a restore would find; use a new prefix, or delete them");
+        }
         final long owner = found == 0 && (catalogue.segments.isEmpty() || !stored.isEmpty())
             ? Catalogue.claim(store, proposed) : found;
         if (stored.isEmpty() && proposed != owner) {
@@ -137,6 +171,15 @@ public final class BackupWriter {
                 + ", and that of " + directory + " is " + id(own) + "; use an empty directory or prefix");
         }
         return owner;
+    }
+
+    private boolean hidesAnotherBackup(final long own) {
+        try {
+            final long hidden = Catalogue.exchangeOf(store.withVersions(warnings));
+            return hidden != 0 && hidden != own;
+        } catch (final ForeignTargetException anotherKey) {
+            return true;
+        }
     }
 
     private static String id(final long exchange) {
@@ -190,6 +233,7 @@ public final class BackupWriter {
                 final Source.Batch batch = read(next, stored.isEmpty() ? end.sequence() : stored.peek().first() - 1);
                 store.create(batch.segment().name(), Gzip.compress(batch.records()));
                 commit(batch);
+                compaction.add(batch.segment());
             }
         }
         if (!end.equals(copied)) {

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -47,8 +48,12 @@ final class EncryptedStore implements ObjectStore {
     }
 
     EncryptedStore(final ObjectStore store, final Path keyFile) {
+        this(store, new SecretKeySpec(readKey(keyFile), HMAC));
+    }
+
+    private EncryptedStore(final ObjectStore store, final SecretKeySpec key) {
         this.store = store;
-        key = new SecretKeySpec(readKey(keyFile), HMAC);
+        this.key = key;
     }
 
     private static byte[] readKey(final Path file) {
@@ -141,6 +146,11 @@ final class EncryptedStore implements ObjectStore {
     @Override
     public Deletion delete(final String name) {
         return store.delete(name);
+    }
+
+    @Override
+    public ObjectStore withVersions(final Consumer<String> warnings) {
+        return new EncryptedStore(store.withVersions(warnings), key);
     }
 
     @Override

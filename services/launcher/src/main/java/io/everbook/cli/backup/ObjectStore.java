@@ -1,11 +1,13 @@
 package io.everbook.cli.backup;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * The target of a backup: named objects that are written once. Reads and listings must show every finished write.
- * Every method blocks, and throws an {@link io.everbook.api.EverbookException} if the target fails.
+ * Every method blocks, and throws an {@link io.everbook.api.EverbookException} if the target fails. Several
+ * threads may read at the same time.
  */
 public interface ObjectStore {
     /**
@@ -56,6 +58,15 @@ public interface ObjectStore {
 
     /** Deletes an object with all its versions, if it exists and is not locked. */
     Deletion delete(String name);
+
+    /**
+     * Returns the target as a restore sees it, with the objects that were deleted or overwritten if it keeps versions.
+     *
+     * @param warnings receives a message if such an object is used, or if versions cannot be listed.
+     */
+    default ObjectStore withVersions(final Consumer<String> warnings) {
+        return this;
+    }
 
     /** {@return the fingerprint of the key that encrypts the objects, or null if they are not encrypted} */
     default String keyId() {

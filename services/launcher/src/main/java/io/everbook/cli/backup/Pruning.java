@@ -1,5 +1,6 @@
 package io.everbook.cli.backup;
 
+import io.everbook.logging.Log;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -7,22 +8,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /** Deletes the objects that no restore to a recent time needs, on any branch. Use an instance once. */
 final class Pruning {
+    private static final Log LOGGER = Log.of(Pruning.class);
     /** A running backup reads the announcements by their numbers, so the newest ones stay. */
     private static final int KEPT_HEADS = 100;
 
     private final Branches branches;
     private final Catalogue catalogue;
+    private final Timeline current;
+    private final long endNs;
     /** The branches with records in the period, and the snapshot from which each is kept, or null to keep it whole. */
     private final Map<Timeline, StoredSnapshot> bases = new LinkedHashMap<>();
     /** The older branches that separated before those snapshots. */
     private final List<Timeline> expired;
     private final long first;
+    private int obsoleteCount;
     private int deleted;
     private long freedBytes;
     private String obstacle;
@@ -35,7 +39,9 @@ final class Pruning {
     Pruning(final Branches branches, final long keepNs, final long nowNs) {
         this.branches = branches;
         catalogue = branches.catalogue;
-        final long sinceNs = Math.min(nowNs, branches.obvious(Long.MAX_VALUE, Long.MAX_VALUE).end.timeNs()) - keepNs;
+        current = branches.obvious(Long.MAX_VALUE, Long.MAX_VALUE);
+        endNs = Math.min(nowNs, current.end.timeNs());
+        final long sinceNs = endNs - keepNs;
         branches.all.stream().filter(each -> each.end.timeNs() >= sinceNs).forEach(each -> bases.put(
             each, new Backup(branches, each).newestSnapshot(each.sequenceAt(sinceNs), each.lastSequence())));
         first = bases.keySet().stream().mapToLong(this::firstKept).min().orElseThrow();
@@ -43,18 +49,24 @@ final class Pruning {
             && bases.keySet().stream().allMatch(kept -> each.sharedWith(kept) < firstKept(kept))).toList();
     }
 
-    /** Verifies what remains, and deletes the rest. An interruption or a locked object leaves a valid backup. */
+    /** An interruption or a locked object leaves a valid backup. */
     Result run(final Path scratch) {
         final List<List<String>> folders = obsolete();
-        if (folders.stream().allMatch(List::isEmpty)) {
-            return new Result(0, 0, 0, null);
+        if (!folders.stream().allMatch(List::isEmpty)) {
+            deleteAfterVerifying(folders, scratch);
         }
+        compact();
+        return new Result(deleted, freedBytes, obsoleteCount - deleted, obstacle);
+    }
+
+    private void deleteAfterVerifying(final List<List<String>> folders, final Path scratch) {
         bases.forEach((branch, base) -> {
             new Backup(branches, branch).verifyFrom(scratch.resolve("branch"), base);
             IoUtil.delete(scratch.resolve("branch").toFile(), false);
         });
         bases.values().forEach(base -> base.declareStart(catalogue.store));
         final List<List<String>> all = Stream.concat(folders.stream(), Stream.of(oldHeads())).toList();
+        obsoleteCount += all.stream().mapToInt(List::size).sum();
         for (final List<String> names : all) {
             final List<String> left = deleteUntilRefused(names);
             // A branch that lost its records but not its end would count as used, and could become a rival.
@@ -62,7 +74,21 @@ final class Pruning {
                 break;
             }
         }
-        return new Result(deleted, freedBytes, all.stream().mapToInt(List::size).sum() - deleted, obstacle);
+    }
+
+    /** Does what a backup could not, because its key may not delete or its journal no longer held the records. */
+    private void compact() {
+        final Compaction compaction = new Compaction(catalogue.store, catalogue.segments.stream()
+            .filter(each -> !isObsolete(each) && current.holds(each.last(), each.end().checksum())).toList(),
+            LOGGER::warn);
+        boolean hasMerged = true;
+        while (hasMerged) {
+            hasMerged = compaction.mergeNext(endNs);
+        }
+        Stream.generate(() -> compaction.nextSuperseded(endNs)).takeWhile(names -> !names.isEmpty()).forEach(names -> {
+            obsoleteCount += names.size();
+            deleteUntilRefused(names);
+        });
     }
 
     /** Returns the objects that are left. Deleting those after a locked one would leave a gap. */
@@ -90,7 +116,7 @@ final class Pruning {
                 .sorted(Comparator.comparingLong(Point::sequence)).map(Point::name).toList(),
             catalogue.segments.stream().filter(this::isObsolete).map(Segment::name).toList(),
             catalogue.snapshots.stream().filter(this::isObsolete)
-                .flatMap(each -> IntStream.range(0, each.parts()).mapToObj(each::partName))
+                .flatMap(each -> each.partNames().stream())
                 .filter(catalogue.snapshotParts::contains).toList());
     }
 

@@ -72,6 +72,11 @@ public final class RestoreCommand implements Callable<Integer> {
         description = "Skip the records before the newest snapshot, to save time or because they are damaged.")
     private boolean fromNewestSnapshot;
 
+    @Option(names = "--journal-only",
+        description = "Fill the directory of a further site with the records, and start no generation. The site then"
+            + " joins the running exchange. Use it after --from-newest-snapshot to get the older records back.")
+    private boolean isJournalOnly;
+
     @Option(names = "--after-generation", paramLabel = "N",
         description = "The highest generation that was ever in service. Nothing is then written to the target"
             + " (default: leave a gap after the backup's generation, and record the new one in the target).")
@@ -99,8 +104,11 @@ public final class RestoreCommand implements Callable<Integer> {
         require(toSequence == null || toTime == null, "Specify --to-sequence or --to-time, but not both.");
         require(afterGeneration == null || afterGeneration >= 0 && afterGeneration <= Epoch.GENERATION_MAX,
             "--after-generation is " + afterGeneration + "; expected 0 to " + Epoch.GENERATION_MAX);
+        require(!isJournalOnly || directory == null, "--journal-only needs --config instead of --dir.");
         try {
-            if (directory == null) {
+            if (isJournalOnly) {
+                restoreJournal(SiteConfig.load(config), open(target.open(from)));
+            } else if (directory == null) {
                 restoreSite(SiteConfig.load(config), target.open(from));
             } else {
                 restoreEmbedded(open(target.open(from)));
@@ -168,6 +176,24 @@ public final class RestoreCommand implements Callable<Integer> {
             files.commit();
             print(backup, end);
             print(site, next.generation(), site.directory().resolve(file));
+        }
+    }
+
+    /** The site learns its generation and the list of sites from the others, as an empty site does. */
+    private void restoreJournal(final SiteConfig site, final Backup backup) throws IOException {
+        site.engine().requirePolicies();
+        RestoreChecks.requireSameEngine(site.engine(), backup.engine());
+        try (RestoreDirectory files = new RestoreDirectory(site.directory())) {
+            final Path draft = files.begin();
+            final Backup.Unpacked end = backup.unpack(draft, lastSequence(), lastTimeNs(), fromNewestSnapshot);
+            for (final String name : List.of("history", "generation", KnownSites.FILE)) {
+                Files.deleteIfExists(draft.resolve(name));
+            }
+            files.commit();
+            report.field("site", site.name()).field("firstSequence", end.firstSequence())
+                .field("lastSequence", end.sequence())
+                .line("%s holds sequences %d to %d. Start it, and it fetches the later ones from the other sites.",
+                    site.name(), end.firstSequence(), end.sequence());
         }
     }
 

@@ -7,6 +7,8 @@ import java.time.format.DateTimeParseException;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
@@ -48,6 +50,13 @@ final class S3Bucket {
     private final S3Client client;
 
     S3Bucket(final String endpoint, final String region, final AwsCredentialsProvider credentials, final String name) {
+        this(endpoint, region, credentials, name, null);
+    }
+
+    /** The trust managers are null for those of the JVM. */
+    S3Bucket(
+        final String endpoint, final String region, final AwsCredentialsProvider credentials, final String name,
+        final TrustManager[] trust) {
         this.endpoint = endpoint;
         this.name = name;
         client = S3Client.builder().endpointOverride(URI.create(endpoint)).forcePathStyle(true)
@@ -61,6 +70,7 @@ final class S3Bucket {
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .httpClientBuilder(Apache5HttpClient.builder().connectionTimeout(CONNECT_TIMEOUT)
+                .tlsTrustManagersProvider(() -> trust)
                 .useIdleConnectionReaper(false).proxyConfiguration(ProxyConfiguration.builder()
                     .useSystemPropertyValues(false).useEnvironmentVariableValues(false).build()))
             .build();
@@ -86,7 +96,8 @@ final class S3Bucket {
         } catch (final S3Exception ex) {
             throw new TargetException(failure + describe(ex), ex);
         } catch (final SdkException ex) {
-            throw new TargetException(failure + ex.rawMessage(), ex);
+            throw new TargetException(failure + ex.rawMessage() + (ex.getCause() instanceof SSLHandshakeException
+                ? "; for a private certificate authority, set AWS_CA_BUNDLE to its PEM file" : ""), ex);
         }
     }
 

@@ -1,11 +1,25 @@
 package io.everbook.cli.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.everbook.api.EverbookException;
+import io.everbook.site.access.SavedText;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -63,6 +77,32 @@ final class S3Credentials {
     static AwsCredentialsProvider ofCommand(final String command) {
         return explained("--s3-credentials-command",
             ProcessCredentialsProvider.builder().command(List.of("sh", "-c", command)).build());
+    }
+
+    /** Returns trust in the certificate authorities of a PEM file, besides those of the JVM. */
+    static TrustManager[] trusting(final Path file) {
+        final byte[] pem = SavedText.read("AWS_CA_BUNDLE", file).replaceAll("(?m)^\\h+|\\h+$", "").getBytes(UTF_8);
+        try {
+            final List<Certificate> all = new ArrayList<>(
+                CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem)));
+            if (all.isEmpty()) {
+                throw new CertificateException("it is empty");
+            }
+            final TrustManagerFactory trust =
+                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init((KeyStore) null);
+            all.addAll(List.of(((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()));
+            final KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (final Certificate certificate : all) {
+                store.setCertificateEntry("ca-" + store.size(), certificate);
+            }
+            trust.init(store);
+            return trust.getTrustManagers();
+        } catch (final GeneralSecurityException | IOException ex) {
+            throw new EverbookException(
+                "AWS_CA_BUNDLE is " + file + ", which must hold certificates in PEM format: " + ex.getMessage(), ex);
+        }
     }
 
     private static AwsCredentialsProvider explained(final String source, final AwsCredentialsProvider provider) {

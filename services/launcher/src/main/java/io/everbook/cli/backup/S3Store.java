@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -18,10 +20,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/**
- * A target under a prefix in a bucket. It sends no conditional requests, because providers ignore or refuse them. Not
- * thread-safe.
- */
+/** A target under a prefix in a bucket. It sends no conditional requests, because providers ignore or refuse them. */
 final class S3Store implements ObjectStore {
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
@@ -35,10 +34,10 @@ final class S3Store implements ObjectStore {
     private final String prefix;
     private final Consumer<String> warnings;
     /** The versions of each listed object, newest first, followed by its delete markers. */
-    private final Map<String, List<Version>> listed = new HashMap<>();
+    private final Map<String, List<Version>> listed = new ConcurrentHashMap<>();
     private final boolean isReader;
-    private boolean listsVersions;
-    private boolean hasWarned;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private volatile boolean listsVersions;
 
     private record Version(String id, long bytes, boolean isMarker) {
     }
@@ -105,8 +104,7 @@ final class S3Store implements ObjectStore {
     }
 
     private void warnOfEarlierVersion(final String name) {
-        if (!hasWarned) {
-            hasWarned = true;
+        if (!hasWarned.getAndSet(true)) {
             warnings.accept(name + " in " + this + " was deleted or overwritten, so an earlier version is used, as for"
                 + " any other such object. Find the cause before the bucket's lifecycle rules expire those versions");
         }
@@ -228,6 +226,11 @@ final class S3Store implements ObjectStore {
     private static Deletion gone(final S3Exception refusal) {
         nullIfAbsent(refusal);
         return new Deletion(true, 0, null);
+    }
+
+    @Override
+    public ObjectStore withVersions(final Consumer<String> versionWarnings) {
+        return new S3Store(bucket, prefix, true, versionWarnings);
     }
 
     @Override

@@ -12,6 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 record Segment(long first, long before, Point end) {
     static final String FOLDER = "records";
     static final String ID = Point.POSITION + '-' + Point.ID;
+    /** About as many records as fill an object. */
+    static final int FULL_RECORDS = 25_000;
 
     static Segment parse(final List<String> fields) {
         return new Segment(Long.parseLong(fields.get(0)), Long.parseUnsignedLong(fields.get(1), 16),
@@ -26,9 +28,23 @@ record Segment(long first, long before, Point end) {
         return String.format(Locale.ROOT, "%s/%019d-%016x-%s.gz", FOLDER, first, before, end.id());
     }
 
-    /** Passes on each record, and verifies that the checksums lead from the start of the name to its end. */
+    /** Fetches the contents of segments for {@link #parse}. */
+    static ReadAhead<Segment> readAhead(final ObjectStore store, final List<Segment> segments) {
+        return new ReadAhead<>(
+            segments, each -> each.last() - each.first > FULL_RECORDS / 4, each -> each.fetch(store));
+    }
+
+    private byte[] fetch(final ObjectStore store) {
+        return Gzip.read(store, name(), first, last());
+    }
+
     void read(final ObjectStore store, final Consumer<RecordView> records) {
-        final UnsafeBuffer bytes = new UnsafeBuffer(Gzip.read(store, name(), first, last()));
+        parse(fetch(store), records);
+    }
+
+    /** Passes on each record, and verifies that the checksums lead from the start of the name to its end. */
+    void parse(final byte[] content, final Consumer<RecordView> records) {
+        final UnsafeBuffer bytes = new UnsafeBuffer(content);
         final RecordView record = new RecordView();
         long chain = before;
         int offset = 0;

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** A snapshot file, stored in parts. The file's own hash separates different files of the same state. */
 record StoredSnapshot(long sequence, long checksum, long fileHash, int parts) {
@@ -28,6 +29,10 @@ record StoredSnapshot(long sequence, long checksum, long fileHash, int parts) {
         return String.format(Locale.ROOT, "%s/%s-%06d.gz", FOLDER, id(), part);
     }
 
+    List<String> partNames() {
+        return IntStream.range(0, parts).mapToObj(this::partName).toList();
+    }
+
     String startName() {
         return STARTS + '/' + id() + ".gz";
     }
@@ -41,9 +46,10 @@ record StoredSnapshot(long sequence, long checksum, long fileHash, int parts) {
     Path download(final ObjectStore store, final Path directory) throws IOException {
         final Path draft = directory.resolve(id() + SnapshotFile.UNFINISHED);
         try {
-            try (OutputStream out = Files.newOutputStream(draft)) {
+            try (OutputStream out = Files.newOutputStream(draft); ReadAhead<String> objects =
+                new ReadAhead<>(partNames(), any -> true, name -> Gzip.read(store, name, 1, sequence))) {
                 for (int part = 0; part < parts; part++) {
-                    out.write(Gzip.read(store, partName(part), 1, sequence));
+                    out.write(objects.next());
                 }
             }
             if (!isIn(draft)) {

@@ -84,7 +84,10 @@ public final class TargetOptions {
                 + " with letters, digits and . _ = - between the slashes");
         }
         final Map<String, String> settings = file == null ? System.getenv() : read(file);
-        return new S3Store(new S3Bucket(endpoint(settings), region(settings), credentials(settings), parts.group(1)),
+        final String url = endpoint(settings);
+        final String authorities = url.startsWith("https") ? settings.getOrDefault("AWS_CA_BUNDLE", "") : "";
+        return new S3Store(new S3Bucket(url, region(settings), credentials(settings), parts.group(1),
+            authorities.isEmpty() ? null : S3Credentials.trusting(Path.of(authorities))),
             (parts.group(2) + '/').substring(1), isReader, warnings);
     }
 

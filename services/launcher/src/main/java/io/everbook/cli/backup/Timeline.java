@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,16 @@ final class Timeline implements BranchChoice.Branch<Timeline> {
 
     /** The records of a segment up to a sequence. */
     record Piece(Segment segment, long last) {
+        /** Passes on the records of pieces in order. */
+        static void readAll(final ObjectStore store, final List<Piece> pieces, final Consumer<RecordView> records) {
+            try (ReadAhead<Segment> objects = Segment.readAhead(store, pieces.stream().map(Piece::segment).toList())) {
+                pieces.forEach(piece -> piece.segment.parse(objects.next(), record -> {
+                    if (record.sequence() <= piece.last) {
+                        records.accept(record);
+                    }
+                }));
+            }
+        }
     }
 
     Timeline(final Catalogue catalogue, final Point end) {

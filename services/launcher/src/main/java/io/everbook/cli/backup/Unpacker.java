@@ -96,14 +96,12 @@ final class Unpacker {
                 writer.beginAt(first.first(), first.before());
             }
             final StreamedRecords records = new StreamedRecords(writer, catalogue.store.toString());
-            for (final Timeline.Piece piece : pieces) {
-                piece.segment().read(catalogue.store, record -> {
-                    if (record.sequence() <= Math.min(last, piece.last())) {
-                        records.onPart(record.buffer(), record.offset(), record.length());
-                        onRecord(record, last);
-                    }
-                });
-            }
+            Timeline.Piece.readAll(catalogue.store, pieces, record -> {
+                if (record.sequence() <= last) {
+                    records.onPart(record.buffer(), record.offset(), record.length());
+                    onRecord(record, last);
+                }
+            });
             writer.force();
         }
     }

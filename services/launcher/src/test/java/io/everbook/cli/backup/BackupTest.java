@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.Commands;
 import io.everbook.embedded.Retention;
+import io.everbook.site.Deadline;
 import io.everbook.site.Quarantine;
 import io.everbook.site.generation.BackupMarker;
 import io.everbook.site.generation.Generation;
+import io.everbook.testing.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +19,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +42,7 @@ class BackupTest {
     private final List<String> listed = new ArrayList<>();
     private Predicate<String> isLocked = name -> false;
     private Consumer<String> beforeChange = name -> { };
+    private Consumer<String> beforeRead = name -> { };
     private Path target;
     private ObjectStore store;
     private int unpacked;
@@ -451,6 +454,92 @@ class BackupTest {
         assertRestores(site, ALL);
     }
 
+    @Test
+    @Tag(Suite.MEDIUM)
+    void shouldMergeSmallObjectsAndDeleteThemOnlyAfterARestoreCanNoLongerNeedThem() {
+        final BackedUpExchange site = open("site", 0, null);
+        final BackupWriter writer = site.writer(store);
+        final long middle = trickle(site, writer, 20);
+        final long last = trickle(site, writer, 20);
+        final Backup listedBefore = Backup.open(store);
+
+        site.nowNs += TimeUnit.HOURS.toNanos(1);
+        trickle(site, writer, 5);
+        assertThat(listedBefore.unpack(scratch(), ALL, ALL, false).stateHash()).isEqualTo(site.hashes.get(last));
+        assertRestores(site, ALL);
+
+        site.nowNs += TimeUnit.HOURS.toNanos(7);
+        beforeChange = name -> {
+            if (!name.startsWith("heads") && store.read(name) != null) {
+                assertThat(Backup.open(store).gaps()).isEmpty();
+            }
+        };
+        trickle(site, writer, 8);
+
+        assertThat(new Catalogue(store).segments).filteredOn(segment -> segment.first() <= last).hasSize(1);
+        assertThat(new Catalogue(store).points).filteredOn(point -> point.sequence() <= last).hasSize(1);
+        assertRestores(site, middle);
+        assertRestores(site, ALL);
+        written.clear();
+        site.writer(store).copy();
+        assertThat(written).noneMatch(name -> name.startsWith("records"));
+        assertThat(verify()).endsWith("exit 0");
+        assertThat(site.warnings).noneMatch(text -> text.contains("small objects"));
+    }
+
+    @Test
+    @Tag(Suite.MEDIUM)
+    void shouldLeaveMergedObjectsToPruneAndKeepThemWhileTheirReplacementIsDamaged() throws IOException {
+        final BackedUpExchange site = open("site", 0, null);
+        final BackupWriter writer = site.writer(store);
+        final long last = trickle(site, writer, 20);
+        isLocked = name -> true;
+        for (int i = 0; i < 2; i++) {
+            site.nowNs += TimeUnit.HOURS.toNanos(7);
+            trickle(site, writer, 3);
+        }
+        isLocked = name -> false;
+        final List<Segment> before = new Catalogue(store).segments;
+        final Segment merged = before.stream().filter(each -> each.first() == 1 && each.last() == last).findAny()
+            .orElseThrow();
+        final String prune = "backup prune --keep-days 30 --from " + target;
+
+        damage(merged.name());
+        assertThat(Commands.run(prune)).endsWith("exit 0");
+        assertThat(new Catalogue(store).segments).isEqualTo(before);
+
+        damage(merged.name());
+        assertThat(Commands.run(prune)).endsWith("exit 0");
+        assertThat(new Catalogue(store).segments).filteredOn(each -> each.first() <= last).containsExactly(merged);
+        assertRestores(site, ALL);
+    }
+
+    @Test
+    @Tag(Suite.MEDIUM)
+    void shouldFetchObjectsInParallel() {
+        final BackedUpExchange site = open("site", 0, null);
+        trickle(site, site.writer(store), 40);
+        final Backup backup = Backup.open(store);
+        final CountDownLatch readers = new CountDownLatch(16);
+        beforeRead = name -> {
+            if (name.startsWith("records")) {
+                readers.countDown();
+                Deadline.await(30, () -> "simultaneous reads", () -> readers.getCount() == 0);
+            }
+        };
+
+        assertThat(backup.unpack(scratch(), ALL, ALL, false).stateHash()).isEqualTo(site.exchange.fullHash());
+    }
+
+    /** Copies after every order, as a backup of a quiet exchange does, and returns the last sequence. */
+    private static long trickle(final BackedUpExchange site, final BackupWriter writer, final int orders) {
+        for (int i = 0; i < orders; i++) {
+            site.trade(1);
+            writer.copy();
+        }
+        return site.exchange.sequence();
+    }
+
     private BackedUpExchange open(final String name, final int day, final Retention retention) {
         opened.add(new BackedUpExchange(root.resolve(name), day, retention));
         return opened.get(opened.size() - 1);
@@ -509,6 +598,7 @@ class BackupTest {
 
         @Override
         public byte[] read(final String name) {
+            beforeRead.accept(name);
             return real.read(name);
         }
 

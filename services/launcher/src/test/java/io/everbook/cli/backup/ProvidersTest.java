@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,40 @@ class ProvidersTest {
 
         objects.forEach(each -> request(s3 -> s3.deleteObject(it -> it.bucket(BUCKET).key(each.key()))));
         backUpDays(1);
+        assertRestores();
+    }
+
+    @Test
+    void shouldRefuseAnEmptiedPrefixWhoseVersionsHoldAnotherExchange() throws IOException {
+        startMinio();
+        backUpDays(1);
+        versions().forEach(each -> request(s3 -> s3.deleteObject(it -> it.bucket(BUCKET).key(each.key()))));
+        final List<ObjectVersion> before = versions();
+
+        try (BackedUpExchange other = new BackedUpExchange(root.resolve("other"), 1, null)) {
+            assertThat(Commands.run("backup --dir " + other.directory + " --to" + target))
+                .contains("was emptied", "use a new prefix").endsWith("exit 1");
+        }
+
+        assertThat(versions()).isEqualTo(before);
+        assertRestores();
+    }
+
+    @Test
+    void shouldTrustAPrivateCertificateAuthority() throws IOException {
+        Tools.assumeInstalled("openssl", "rclone");
+        final Path certificate = root.resolve("tls.crt");
+        Tools.run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=store", "-addext",
+            "subjectAltName=IP:127.0.0.1", "-keyout", root + "/tls.key", "-out", certificate.toString());
+        Files.createDirectories(root.resolve("data").resolve(BUCKET));
+        start(port, Map.of(), "rclone serve s3 data --cert tls.crt --key tls.key --addr 127.0.0.1:" + port
+            + " --auth-key " + ID + ',' + SECRET);
+        target = target.replace("http:", "https:");
+        assertThat(Commands.run("backup --dir " + site.directory + " --to" + target)).contains("set AWS_CA_BUNDLE");
+
+        Files.writeString(root.resolve("keys"), "\nAWS_CA_BUNDLE=" + certificate, StandardOpenOption.APPEND);
+        backUpDays(1);
+
         assertRestores();
     }
 

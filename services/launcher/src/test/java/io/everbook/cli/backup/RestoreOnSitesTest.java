@@ -1,20 +1,21 @@
 package io.everbook.cli.backup;
 
+import static io.everbook.cli.Commands.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.journal.JournalReader;
 import io.everbook.site.TestCluster;
 import io.everbook.site.TestFlow;
 import io.everbook.site.generation.SyncedFile;
 import io.everbook.testing.Suite;
+import java.nio.file.Path;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.nio.file.Path;
-
-import static io.everbook.cli.Commands.run;
-import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag(Suite.SYSTEM)
 @Tag(Suite.SLOW)
@@ -34,6 +35,8 @@ class RestoreOnSitesTest {
             sites.await(() -> "the restored site", () -> sites.process(1).tail().contains("confirmation from"));
             assertThat(run("restore --from " + target + " --config " + sites.writeConfig(0)))
                 .contains("beta is running in generation 289").endsWith("exit 1");
+            assertThat(run("restore --journal-only --from " + target + " --config " + sites.writeConfig(0)))
+                .contains("alpha holds sequences 1 to ").endsWith("exit 0");
             sites.start(0);
             sites.start(2);
             TestFlow.ALL.forEach(sites::awaitReady);
@@ -47,6 +50,17 @@ class RestoreOnSitesTest {
             TestFlow.trade(sites, "after", 11, 1);
             assertThat(run("audit " + sites.directory(1).resolve("journal"))).contains("restore: fire");
             assertThat(run("backup --to " + target + " --dir " + sites.directory(1))).endsWith("exit 0");
+            sites.process(2).kill();
+            IoUtil.delete(sites.directory(2).toFile(), false);
+            assertThat(run("restore --journal-only --from " + target + " --config " + sites.writeConfig(2)))
+                .endsWith("exit 0");
+            sites.start(2);
+            sites.awaitReady(2);
+            for (final int filled : new int[] {0, 2}) {
+                try (JournalReader journal = JournalReader.open(sites.directory(filled).resolve("journal"))) {
+                    assertThat(journal.firstSequence()).isOne();
+                }
+            }
             assertThat(run("backup verify --from " + target)).doesNotContain("generation 0").endsWith("exit 0");
             sites.succeeded();
         }
