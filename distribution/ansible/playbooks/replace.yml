@@ -1,12 +1,16 @@
-# Adds the sites that are new in the inventory, and removes those that have left it. If it is interrupted, run it again.
+# Makes the members and standbys of the exchange match the inventory. If it is interrupted, run it again.
+- name: Survey the hosts
+  ansible.builtin.import_playbook: survey.yml
+
 - name: Replace sites
-  hosts: "{{ groups.everbook + groups.retired | default([]) }}"
+  hosts: eb_reached
   any_errors_fatal: true
   gather_facts: false
   become: true
   environment: "{{ everbook_environment | default({}) }}"
   tasks:
-    - ansible.builtin.import_role: {name: everbook.exchange.host, tasks_from: survey}
-    - ansible.builtin.import_role: {name: everbook.exchange.host, tasks_from: replace}
+    - name: Replace sites
+      ansible.builtin.import_role: {name: everbook.exchange.host, tasks_from: replace}
 
-- ansible.builtin.import_playbook: deploy.yml
+- name: Deploy the rest
+  ansible.builtin.import_playbook: deploy.yml

@@ -12,8 +12,8 @@ everbook_endpoint: "{{ ansible_host | default(inventory_hostname) }}:51820"
 # are written to NAME.conf.
 everbook_clients: {}
 
-# The first run saves the operator's key here. The first member gets a copy and a profile, which only root can read. If you
-# revoke that key, put another one with the rights SYSTEM and MARKET_OPS into the file.
+# The first run saves the operator's key here. The first member that responds gets a copy and a profile, which only root can read.
+# If you revoke that key, put another one with the rights SYSTEM and MARKET_OPS into the file.
 everbook_operator_key: operator.key
 everbook_operator_session: 1
 # A venue file to apply, together with the *.pub files in its directory.
@@ -32,7 +32,8 @@ everbook_backup_files: []
 # EVERBOOK_BACKUP_TO and the other variables in docs/operate/backup.md. Required for the group backup.
 everbook_backup_environment: {}
 
-# Whether a site's host runs a console, and where the services serve their metrics and health checks.
+# Whether a site's host runs a console, and where the services serve their metrics and health checks. A gateway and the history
+# writer also serve them at their address in the tunnel, where the consoles read them.
 everbook_console: true
 everbook_console_listen: 127.0.0.1:9870
 everbook_gateway_metrics: 127.0.0.1:9871
@@ -47,7 +48,14 @@ everbook_wait: 600
 
 # For upgrade: whether to activate the new release's rules. This cannot be undone.
 everbook_commit: false
+# For promote: the standby, if not the one with the promotion right.
+everbook_promote: ""
+# For restore: further options of 'everbook restore', such as --to-time.
+everbook_restore_args: ""
+# For reopen: the preset crypto or securities, or a file with a plan.
+everbook_plan: crypto
 # For replace: whether to remove a lost standby that has the promotion right. Never promote that standby afterwards.
+# For promote and restore: whether to pass --force.
 everbook_force: false
 # The reason that the audit trail shows.
 everbook_reason: Ansible

@@ -27,5 +27,6 @@
     variables: "{{ listeners | combine(everbook_environment) }}"
     listeners:
       EVERBOOK_CONSOLE_ARGS: --listen {{ everbook_console_listen }}
+      EVERBOOK_METRICS_ALSO: "{{ everbook_address }}"
       EVERBOOK_GATEWAY_ARGS: --metrics {{ everbook_gateway_metrics }}
       EVERBOOK_HISTORY_ARGS: --metrics {{ everbook_history_metrics }}

@@ -28,7 +28,8 @@
     shared: "{{ hostvars[eb_operator].everbook_site_settings | default({}) | dict2items
       | selectattr('key', 'match', 'engine[.]') | list }}"
 
-- ansible.builtin.import_tasks: service.yml
+- name: Run everbook-{{ client }}
+  ansible.builtin.import_tasks: service.yml
   vars:
     unit: everbook-{{ client }}
     reads: /etc/everbook-{{ client }}

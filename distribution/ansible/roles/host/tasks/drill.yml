@@ -1,24 +1,40 @@
-- name: Check that the exchange can spare its leader
+- name: Check that the exchange has more than one member
   ansible.builtin.assert:
     quiet: true
-    that: eb_members | length > 1
+    that: eb_voters | length > 1
     fail_msg: A failover needs at least three members.
   run_once: true
 
-- ansible.builtin.import_tasks: wait.yml
-  run_once: true
+- name: End the preview
+  ansible.builtin.meta: end_play
+  when: ansible_check_mode
+
+- name: Wait for the sites
+  ansible.builtin.import_tasks: wait.yml
+  when: inventory_hostname == eb_operator
 
 - name: Note the leader
   ansible.builtin.set_fact:
-    eb_before: "{{ eb_settled.stdout_lines[-1] | from_json }}"
+    eb_victim: "{{ status.leader if status.leader in eb_reached_sites and (ready | length - 1) * 2 > eb_voters | length else '' }}"
+  vars:
+    status: "{{ hostvars[eb_operator].eb_settled.stdout_lines[-1] | from_json }}"
+    ready: "{{ status.sites | selectattr('ready') | map(attribute='name') | intersect(eb_voters) }}"
+
+- name: Leave the leader running
+  ansible.builtin.import_tasks: skip.yml
+  when: eb_victim == ""
+  vars:
+    note: Did not kill the leader, because it does not take part or the other members would have no majority.
 
 - name: Fail over
-  when: inventory_hostname == eb_before.leader
+  when: inventory_hostname == eb_victim
   block:
     - name: Kill the leader, which systemd then starts again
-      ansible.builtin.command: systemctl kill --signal KILL {{ eb_unit }}
+      ansible.builtin.command: systemctl kill --signal KILL {{ eb_unit }} # noqa: command-instead-of-module
+      changed_when: true
 
-    - ansible.builtin.import_tasks: wait.yml
+    - name: Wait for the killed site
+      ansible.builtin.import_tasks: wait.yml
 
     - name: Check that another member took over
       ansible.builtin.assert:
@@ -28,7 +44,8 @@
       vars:
         after: "{{ eb_settled.stdout_lines[-1] | from_json }}"
 
-    - ansible.builtin.import_tasks: lead.yml
+    - name: Return the leadership
+      ansible.builtin.import_tasks: lead.yml
 
 - name: Promote an isolated copy of each standby
   ansible.builtin.shell:
@@ -37,8 +54,9 @@
       --as-session {{ everbook_operator_session }} --record /var/lib/everbook/drills.jsonl
     stdin: "{{ lookup('ansible.builtin.file', eb_key_file) }}"
     chdir: /
-  when: inventory_hostname in eb_standbys
+  when: inventory_hostname in eb_reached_sites | difference(eb_voters)
   no_log: true
+  changed_when: true
   failed_when: false
   register: eb_promoted
 
@@ -47,4 +65,4 @@
     that: eb_promoted.rc == 0
     success_msg: "{{ eb_promoted.stdout }}"
     fail_msg: "{{ eb_promoted.stdout }} {{ eb_promoted.stderr }}"
-  when: inventory_hostname in eb_standbys
+  when: inventory_hostname in eb_reached_sites | difference(eb_voters)

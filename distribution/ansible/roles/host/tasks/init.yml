@@ -3,7 +3,21 @@
   ansible.builtin.command: >-
     /opt/everbook/bin/everbook init --site {{ inventory_hostname }}
     --members {{ eb_listed_members | join('; ') | quote }} --standbys {{ eb_listed_standbys | join('; ') | quote }}
-  when: eb_configured | length == 0 and inventory_hostname == eb_operator
+  when: eb_configured | length == 0 and inventory_hostname == eb_operator and eb_key_file is not exists
+  changed_when: true
+
+- name: Create the first site of a restore, with a new cluster secret and the old operator's key
+  ansible.builtin.shell:
+    cmd: >-
+      set -o pipefail;
+      /opt/everbook/bin/everbook init --site {{ inventory_hostname }} --operator-key /dev/stdin
+      --like <(echo "cluster.secret=$(od -An -N32 -tx1 /dev/urandom | tr -d ' \n')")
+      --members {{ eb_listed_members | join('; ') | quote }} --standbys {{ eb_listed_standbys | join('; ') | quote }}
+    stdin: "{{ lookup('ansible.builtin.file', eb_key_file) }}"
+    executable: /bin/bash
+  when: eb_configured | length == 0 and inventory_hostname == eb_operator and eb_key_file is exists
+  changed_when: true
+  no_log: true
 
 - name: Read the cluster secret
   ansible.builtin.command: grep -E '^(cluster\.secret(Also)?|auth\.[0-9]+) *=' /etc/everbook/{{ source }}.properties
@@ -21,7 +35,7 @@
     cmd: >-
       /opt/everbook/bin/everbook init --site {{ inventory_hostname }} --like /dev/stdin
       --members {{ eb_listed_members | join('; ') | quote }}
-      --standbys {{ (eb_listed_standbys + eb_new_members + eb_new_standbys) | unique | join('; ') | quote }}
+      --standbys {{ (eb_listed_standbys + eb_unlisted) | join('; ') | quote }}
     stdin: "{{ eb_secrets.stdout }}"
     creates: "{{ eb_config }}"
   when: eb_is_site

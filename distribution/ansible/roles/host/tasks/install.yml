@@ -1,10 +1,13 @@
 # Each release has its own directory, so unpacking one does not disturb the running processes.
 - name: Install the missing packages
-  ansible.builtin.apt:
-    name: "{{ eb_host.missing | map('extract', eb_packages) | list }}"
-    install_recommends: false
-    update_cache: true
+  ansible.builtin.shell: |
+    set -e
+    export DEBIAN_FRONTEND=noninteractive
+    apt-get -q update
+    apt-get -q satisfy -y --no-install-recommends -o DPkg::Lock::Timeout=300 {{ eb_host.missing | map('extract', eb_packages)
+      | map('quote') | join(' ') }}
   when: eb_host.missing | length > 0
+  changed_when: true
 
 - name: Install the release
   when: not eb_host.installed and inventory_hostname in groups.everbook
@@ -29,6 +32,7 @@
       loop: "{{ everbook_plugins }}"
 
     - name: Complete the release
-      ansible.builtin.shell: "{{ 'bin/everbook classes && ' if everbook_classes | bool }}sync -f . && touch .complete"
+      ansible.builtin.shell: "{{ 'bin/everbook classes && ' if everbook_classes | bool else '' }}sync -f . && touch .complete"
       args:
+        creates: .complete
         chdir: "{{ eb_release }}"

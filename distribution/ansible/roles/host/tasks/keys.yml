@@ -1,7 +1,7 @@
 # Gateways and the history writer get keys that never leave their hosts, and work only from their addresses in the tunnel.
 - name: Create the services' keys
   ansible.builtin.shell: |
-    set -e
+    set -eo pipefail
     umask 077
     install -d -m 700 -o everbook-{{ item }} /etc/everbook-{{ item }}
     cd /etc/everbook-{{ item }}
@@ -14,6 +14,8 @@
         mv -v new.key {{ item }}.key
     fi
     cat {{ item }}.pub
+  args:
+    executable: /bin/bash
   loop: "{{ eb_clients | dict2items | selectattr('value.group', 'in', group_names) | map(attribute='key') | list }}"
   register: eb_keys
   changed_when: eb_keys.stdout_lines | length > 1

@@ -1,9 +1,10 @@
-# The control machine keeps the operator's key, so that it outlives any host.
+# The control machine keeps the operator's key, so that it outlives any host. It is saved only once the exchange runs, so a key
+# without data means that the data is lost.
 - name: Save the operator's key on the control machine
   when: eb_key_file is not exists
   run_once: true
   vars:
-    holders: "{{ eb_wanted | selectattr('hasOperatorKey') | map(attribute='name') | list }}"
+    holders: "{{ eb_inspected | selectattr('hasOperatorKey') | map(attribute='name') | list }}"
   block:
     - name: Check that a host has the operator's key
       ansible.builtin.assert:
@@ -27,7 +28,7 @@
       become: false
       no_log: true
 
-- name: Give the first member the operator's key and profile
+- name: Give the first member that takes part the operator's key and profile
   ansible.builtin.copy:
     content: "{{ item.value }}\n"
     dest: /etc/everbook/{{ item.key }}
@@ -42,3 +43,4 @@
 - name: Remove them from the other hosts
   ansible.builtin.command: rm -f /etc/everbook/operator.key /etc/everbook/profile
   when: inventory_hostname != eb_operator and eb_host.hasOperatorKey
+  changed_when: true

@@ -1,4 +1,5 @@
-- ansible.builtin.import_tasks: outdated.yml
+- name: Check whether the service is outdated
+  ansible.builtin.import_tasks: outdated.yml
 
 - name: Start {{ unit }}
   ansible.builtin.systemd:
@@ -12,7 +13,7 @@
   ansible.builtin.uri:
     url: http://{{ health }}
     use_proxy: false
-  when: health is defined
+  when: health is defined and not ansible_check_mode
   register: eb_health
   until: eb_health.status == 200
   retries: "{{ everbook_wait | int // 3 }}"

@@ -4,13 +4,14 @@
     set -e
     systemctl disable --now {{ item }}
     rm -rf {{ '/etc/everbook/backup.env /etc/everbook-backup' if item is match('everbook-backup@') else '/etc/' ~ item }}
+  changed_when: true
   loop: "{{ eb_host.enabled | reject('match', 'everbook-site@') | reject('in', wanted) | list }}"
   vars:
     wanted:
-      - "{{ 'everbook-gateway' if 'gateways' in group_names }}"
-      - "{{ 'everbook-history' if 'history' in group_names }}"
-      - "{{ 'everbook-backup@' ~ inventory_hostname if 'backup' in group_names }}"
-      - "{{ 'everbook-console@' ~ inventory_hostname if eb_is_site and everbook_console | bool }}"
+      - "{{ 'everbook-gateway' if 'gateways' in group_names else '' }}"
+      - "{{ 'everbook-history' if 'history' in group_names else '' }}"
+      - "{{ 'everbook-backup@' ~ inventory_hostname if 'backup' in group_names else '' }}"
+      - "{{ 'everbook-console@' ~ inventory_hostname if eb_is_site and everbook_console | bool else '' }}"
 
 - name: Run the gateway
   ansible.builtin.include_tasks: client.yml
@@ -35,9 +36,5 @@
   when: "'backup' in group_names"
 
 - name: Run the console
-  ansible.builtin.include_tasks: service.yml
+  ansible.builtin.include_tasks: console.yml
   when: eb_is_site and everbook_console | bool
-  vars:
-    unit: everbook-console@{{ inventory_hostname }}
-    reads: "{{ eb_config }}"
-    health: "{{ everbook_console_listen }}/health/live"

@@ -4,6 +4,6 @@
     path: "{{ eb_config }}"
     marker: "# {mark} of the settings that Ansible manages"
     block: "{{ lookup('ansible.builtin.template', 'properties.j2', template_vars={'settings': everbook_site_settings}) }}"
-    validate: "{{ eb_release ~ '/bin/everbook config check --config %s' if eb_host.running and eb_members[1:] else omit }}"
+    validate: "{{ eb_release ~ '/bin/everbook config check --config %s' if eb_host.running and eb_voters[1:] else omit }}"
   # The file holds the cluster secret.
   diff: false

@@ -6,6 +6,7 @@
     cd /etc/wireguard
     [ -s everbook.key ] || { wg genkey >everbook.key; sync everbook.key; echo created; }
     wg pubkey <everbook.key
+  check_mode: false
   register: eb_tunnel_key
   changed_when: eb_tunnel_key.stdout_lines[0] == "created"
 
@@ -16,16 +17,19 @@
     {% for host in hosts %}
     {{ '--endpoint' if host in sites else '--client' }}
     {{ (host.name ~ '=' ~ (host.endpoint if host in sites else host.address)) | quote }}
-    --key {{ host.name }}={{ hostvars[host.name].eb_tunnel_key.stdout_lines[-1] }}
+    --key {{ host.name }}={{ host.key | default('') or hostvars[host.name].eb_tunnel_key.stdout_lines[-1] }}
     {% endfor %}
     {% for name, client in everbook_clients.items() %}
     --client {{ (name ~ '=' ~ client.address) | quote }} --key {{ (name ~ '=' ~ client.key) | quote }}
     {% endfor %}
   vars:
-    hosts: "{{ ansible_play_hosts_all | sort | map('extract', hostvars, 'eb_host') | list }}"
+    # A skipped host stays in the tunnel with the key that the others know.
+    recorded: "{{ eb_skipped | map('extract', hostvars, 'eb_host') | selectattr('key') | list }}"
+    hosts: "{{ (ansible_play_hosts_all | map('extract', hostvars, 'eb_host') | list + recorded) | sort(attribute='name') }}"
     sites: "{{ hosts | selectattr('name', 'in', eb_sites + eb_leaving | map(attribute='name') | list) | list }}"
   delegate_to: "{{ eb_operator }}"
   run_once: true
+  check_mode: false
   changed_when: false
   register: eb_network
 

@@ -3,6 +3,7 @@
   ansible.builtin.command:
     cmd: "{{ eb_apply }} /dev/stdin"
     stdin: "{{ lookup('ansible.builtin.template', 'keys.yaml.j2', template_vars={'revoked': []}) }}"
+  when: not ansible_check_mode
   register: eb_registered
   until: eb_registered.rc == 0
   changed_when: eb_registered.rc == 0 and (eb_registered.stdout_lines[-1] | from_json).executed > 0
@@ -13,8 +14,11 @@
     stdin: "{{ lookup('ansible.builtin.template', 'keys.yaml.j2') }}"
   vars:
     revoked: "{{ (eb_registered.stdout_lines[-1] | from_json).kept | select('search', 'firm 1\\b') | join(' ')
-      | regex_findall('\\b(?:gateway|history)@[\\w.-]+') }}"
-  when: revoked | length > 0
+      | regex_findall('\\b(?:gateway|history)@[\\w.-]+') | reject('in', skipped) | list }}"
+    skipped: "{{ eb_skipped | intersect(groups.gateways | default([])) | map('regex_replace', '^', 'gateway@') | list
+      + eb_skipped | intersect(groups.history | default([])) | map('regex_replace', '^', 'history@') | list }}"
+  when: not ansible_check_mode and revoked | length > 0
+  changed_when: true
   register: eb_revoked
   until: eb_revoked.rc | default(0) == 0
 
@@ -32,6 +36,7 @@
 
     - name: Apply the venue file
       ansible.builtin.command: "{{ eb_apply }} /etc/everbook/venue/{{ venue | basename | quote }}"
+      when: not ansible_check_mode
       register: eb_applied
       until: eb_applied.rc == 0
       changed_when: eb_applied.rc == 0 and (eb_applied.stdout_lines[-1] | from_json).executed > 0

@@ -1,0 +1,3 @@
+- name: Note what is skipped
+  ansible.builtin.set_fact:
+    eb_notes: "{{ eb_notes | default([]) + [note] }}"
