@@ -8,7 +8,7 @@
         otherwise: A site that is not in the inventory still runs. Put its host into the group retired.
       - holds: "{{ groups.retired | default([]) | intersect(groups.everbook) == [] }}"
         otherwise: A host in the group retired must not be in the group everbook.
-      - holds: "{{ eb_unlisted | map('regex_replace', '=.*') | intersect(sites | map(attribute='name')) == [] }}"
+      - holds: "{{ eb_unlisted_names | intersect(sites | map(attribute='name')) == [] }}"
         otherwise: A site's id or address has changed. Add a host with a new name instead.
       - holds: "{{ eb_unlisted | map('regex_search', '(?<==)[0-9]+') | map('int') | intersect(sites | map(attribute='member')) == [] }}"
         otherwise: A new site has the everbook_id of a site that the exchange still lists. Give it a new id.

@@ -38,6 +38,7 @@ eb_superseded: "{{ (hostvars[eb_operator].eb_settled.stdout_lines | default(['{}
 eb_new_members: "{{ eb_wanted_members | map(attribute='entry') | reject('in', eb_listed_members) | list }}"
 eb_new_standbys: "{{ eb_wanted_standbys | map(attribute='entry') | reject('in', eb_listed_standbys) | list }}"
 eb_unlisted: "{{ eb_wanted | map(attribute='entry') | reject('in', eb_listed_members + eb_listed_standbys) | list }}"
+eb_unlisted_names: "{{ eb_unlisted | map('regex_replace', '=.*') | list }}"
 eb_other_sites: >-
   The exchange has the members {{ eb_listed_members }} and the standbys {{ eb_listed_standbys }}, unlike the inventory. To change
   them, run everbook.exchange.replace while all new members are up.
