@@ -1,7 +1,7 @@
 # Finds out what is installed and what runs, and changes nothing. The hosts that respond form the group eb_reached. Every other
 # host is skipped, whether it is down or outside --limit.
 - name: Inspect the hosts
-  hosts: "{{ groups.everbook + groups.retired | default([]) }}"
+  hosts: "{{ groups.everbook | default([]) + groups.retired | default([]) or 'everbook' }}"
   any_errors_fatal: true
   gather_facts: false
   become: true

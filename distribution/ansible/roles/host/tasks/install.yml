@@ -4,8 +4,9 @@
     set -e
     export DEBIAN_FRONTEND=noninteractive
     apt-get -q update
-    apt-get -q satisfy -y --no-install-recommends -o DPkg::Lock::Timeout=300 {{ eb_host.missing | map('extract', eb_packages)
-      | map('quote') | join(' ') }}
+    apt-get -q satisfy -y --no-install-recommends -o DPkg::Lock::Timeout=300 {{ packages }}
+  vars:
+    packages: "{{ eb_host.missing | map('extract', eb_packages) | map('quote') | join(' ') }}"
   when: eb_host.missing | length > 0
   changed_when: true
 

@@ -41,6 +41,8 @@
   no_log: true
 
 - name: Remove them from the other hosts
-  ansible.builtin.command: rm -f /etc/everbook/operator.key /etc/everbook/profile
+  ansible.builtin.file:
+    path: /etc/everbook/{{ item }}
+    state: absent
+  loop: [profile, operator.key]
   when: inventory_hostname != eb_operator and eb_host.hasOperatorKey
-  changed_when: true
