@@ -119,11 +119,14 @@ async function largerLayouts() {
 async function hostileText() {
   const markup = '<img src=x onerror=alert(1)>';
   const state = JSON.stringify({...await (await page.request.get(url + 'state')).json(),
-    market: {instruments: [1], symbols: [leader]}, gateways: [{address: leader, state: 'ready', connections: 12}],
+    market: {instruments: [1], symbols: [leader]},
+    gateways: [{address: leader, state: 'ready', connections: 12,
+      requests: {orders: 40, p99Us: 2500, rejections: 3, reasons: [{name: leader, count: 3}]}}],
     historyWriters: [{address: leader, state: 'lagging', lagMs: 7000}],
     recovery: {drillAgeMs: 7_200_000, drillSite: leader}});
   await page.route('**/state*', route => route.fulfill({body: state.replaceAll(leader, markup)}));
   for (const place of ['#sites td', '#hosts td', '#gateways td', '#instrument option']) await shows(place, markup);
+  await shows('#requests td', markup);
   await shows('#writers td', '7,000');
   await shows('#recovery td', `2 h ago, on ${markup}`);
   assert.equal(await page.locator('img').count(), 0);
