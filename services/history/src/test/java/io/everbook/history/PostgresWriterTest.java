@@ -76,6 +76,27 @@ class PostgresWriterTest extends WriterContract {
     }
 
     @Test
+    void shouldNameAViewOfAnotherOwnerAndCarryItOverOnceItIsHandedOver() throws IOException, SQLException {
+        trade(random, 50);
+        downgrade();
+        final HistoryDatabase asSuperuser = database;
+        final String name = rows("SELECT current_database()").get(0);
+        rows("CREATE ROLE writer LOGIN PASSWORD 'test'; ALTER DATABASE " + name + " OWNER TO writer");
+        rows(database, rows("SELECT 'ALTER TABLE ' || table_name || ' OWNER TO writer' FROM information_schema.tables"
+            + " WHERE table_schema = 'public'"));
+        rows("CREATE VIEW counted AS SELECT COUNT(*) FROM executions");
+        database =
+            HistoryDatabase.of("jdbc:postgresql://" + postgres.address() + "/" + name + "?user=writer&password=test");
+
+        assertThatThrownBy(this::write).hasMessageContaining("ALTER VIEW counted OWNER TO writer");
+
+        rows(asSuperuser, List.of("ALTER VIEW counted OWNER TO writer"));
+        trade(random, 50);
+        write();
+        assertThat(rows("SELECT * FROM counted")).isEqualTo(rows("SELECT COUNT(*) FROM executions"));
+    }
+
+    @Test
     void shouldFillANewDatabaseThatIsPublished() {
         rows("CREATE PUBLICATION everything FOR ALL TABLES");
         trade(random, 50);

@@ -1,11 +1,13 @@
 package io.everbook.gateway.binary;
 
+import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
 import io.everbook.api.Remark;
 import io.everbook.api.RevokeKey;
 import io.everbook.gateway.sandbox.BinaryClient;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.CustomerLogonEncoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
 import io.everbook.protocol.FeedPacketDecoder;
@@ -15,6 +17,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.OrderRepeatedDecoder;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -131,6 +135,30 @@ class BinaryEntryTest extends BinaryFixture {
 
         loggedOn(ANN);
         expectEnd(fix, "another connection");
+    }
+
+    @Test
+    void shouldRejectOrdersAboveTheThrottleAndStayConnected() {
+        served.administer(new ChangeSession().targetSession(ANN).account(ANN).throttle(1, TimeUnit.MINUTES.toNanos(1)));
+        final BinaryClient ann = loggedOn(ANN);
+
+        IntStream.rangeClosed(1, 3).forEach(id -> ann.send(order(id, Side.BUY, PRICE), true));
+
+        expect(ann, OrderAcceptedDecoder.TEMPLATE_ID);
+        assertThat(Stream.generate(() -> expect(ann, CommandRejectedDecoder.TEMPLATE_ID)).limit(2)
+            .map(event -> new CommandRejectedDecoder().wrapAndApplyHeader(event.payload(), 0, header).reason()))
+            .containsOnly(Reason.THROTTLED);
+    }
+
+    @Test
+    void shouldShareAnAddressesLimitWithFixAndWaiveItOnlyForTraders() {
+        restart(gatewayConfig().maxConnections(10, 1));
+        trader(BOB);
+
+        assertThat(ending(connect(served.gateway().binaryFeedPort()).login("", 1))).contains("too many connections");
+        final BinaryClient ann = loggedOn(ANN);
+        ann.send(order(1, Side.BUY, PRICE), true);
+        expect(ann, OrderAcceptedDecoder.TEMPLATE_ID);
     }
 
     @Test
