@@ -97,7 +97,7 @@ class ProvidersTest {
 
         try (BackedUpExchange other = new BackedUpExchange(root.resolve("other"), 1, null)) {
             assertThat(Commands.run("backup --dir " + other.directory + " --to" + target))
-                .contains("was emptied", "use a new prefix").endsWith("exit 1");
+                .contains("was emptied", "use a new prefix").endsWith("exit 2");
         }
 
         assertThat(versions()).isEqualTo(before);
