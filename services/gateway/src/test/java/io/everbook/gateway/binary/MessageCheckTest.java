@@ -54,7 +54,8 @@ class MessageCheckTest {
 
     @Test
     void shouldSplitRandomAndTruncatedInputTheSameWhereverTheReadsEnd() {
-        for (long seed = Suite.seed(); seed < Suite.seed() + Suite.size(2_000, 200_000); seed++) {
+        final long first = Suite.seed();
+        for (long seed = first; seed < first + Suite.size(2_000, 200_000); seed++) {
             final Random random = new Random(seed);
             final ByteArrayOutputStream stream = new ByteArrayOutputStream();
             stream.writeBytes(Soup.packet(Soup.LOGIN, " ".repeat(46)));
