@@ -111,8 +111,9 @@ class PinnedThreadsTest {
     private List<String> pinned(final long pid) {
         return Stream.of(new File("/proc/" + pid + "/task").listFiles()).map(File::toPath)
             .map(task -> status(task, "Name") + " " + status(task, "Cpus_allowed_list"))
-            // The thread that prefaults the journal's pages avoids the engine's CPU, with or without the setting.
-            .filter(thread -> !thread.endsWith(" " + all) && !thread.startsWith("everbook-journa ")).sorted().toList();
+            // The journal's and the snapshots' threads avoid the engine's CPU, with or without the setting.
+            .filter(thread -> !thread.endsWith(" " + all) && !thread.matches("(everbook-journa|snapshot-follow) .*"))
+            .sorted().toList();
     }
 
     private static String status(final Path task, final String field) {
