@@ -49,6 +49,8 @@ final class Market {
     boolean hasCrashRules;
     /** PRC-7: the mark that the speed limit holds back, or 0. */
     long heldMark;
+    /** When the timer next offers an index that is held back. */
+    long retryMs;
     boolean isPaused;
     boolean hasPausedForGap;
     boolean isFrozen;

@@ -27,6 +27,7 @@ final class MarketChanges {
 
     void advance(final Market market, final long nowMs) {
         market.nowMs = nowMs;
+        retryHeldIndex(market);
         if (!market.isActive()) {
             market.activeSinceMs = nowMs;
         }
@@ -176,6 +177,24 @@ final class MarketChanges {
         }
     }
 
+    /** PRC-7. */
+    private static void hold(final Market market) {
+        market.heldMark = !market.hasCrashRules ? 0 : Math.max(1,
+            Math.min(market.prices.medianIndex() + market.mark - market.index, market.contract.maxPrice()));
+        market.retryMs = market.nowMs + 10_000 - (market.nowMs - market.history.heldSinceMs) % 10_000;
+    }
+
+    /** An attempt of the timer that fails has no event, but it renews the mark that the sources imply. */
+    private void retryHeldIndex(final Market market) {
+        if (market.history.heldSinceMs != 0 && market.nowMs >= market.retryMs && !market.isSettling) {
+            market.retryMs = Long.MAX_VALUE;
+            if (market.prices.quorumEndMs() >= market.nowMs && !market.history.allows(market.prices.medianIndex())) {
+                hold(market);
+                model.tally.add("PRC-7", "renewed by the timer");
+            }
+        }
+    }
+
     /** Returns false if the index is held back. */
     private boolean reprice(final Market market) {
         final long before = market.mark;
@@ -184,8 +203,7 @@ final class MarketChanges {
         if (!market.history.offer(market.prices.medianIndex())) {
             market.pricedUntilMs = Math.min(market.pricedUntilMs, market.nowMs - 1);
             market.published = market.update();
-            market.heldMark = !market.hasCrashRules ? 0 : Math.max(1,
-                Math.min(market.prices.medianIndex() + market.mark - market.index, market.contract.maxPrice()));
+            hold(market);
             model.tally.add("PRC-6", "held back");
             return false;
         }

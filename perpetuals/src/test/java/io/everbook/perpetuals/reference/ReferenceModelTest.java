@@ -148,6 +148,14 @@ class ReferenceModelTest {
         assertReached(paths);
     }
 
+    @Test
+    @Tag(Suite.MEDIUM)
+    void shouldAgreeWithTheModelOnAnIndexThatWasHeldBackBeforeVersion9() {
+        play(2_464_915_730_869L, 1, 4_200, 10);
+
+        assertReached("PRC-7: renewed by the timer");
+    }
+
     /** Every episode ends with the settlement of all instruments, so short ones reach its rules more often. */
     @Test
     void shouldAgreeWithTheModelOnTheDebtsOfFinalSettlements() {
