@@ -177,14 +177,14 @@ final class MarketChanges {
         }
     }
 
-    /** PRC-7. */
+    /** Records the mark that the sources imply, and the time of the timer's next attempt (PRC-6, PRC-7). */
     private static void hold(final Market market) {
         market.heldMark = !market.hasCrashRules ? 0 : Math.max(1,
             Math.min(market.prices.medianIndex() + market.mark - market.index, market.contract.maxPrice()));
         market.retryMs = market.nowMs + 10_000 - (market.nowMs - market.history.heldSinceMs) % 10_000;
     }
 
-    /** An attempt of the timer that fails has no event, but it renews the mark that the sources imply. */
+    /** The timer retries a held index every 10 s. A failed attempt has no event, but it updates the held mark. */
     private void retryHeldIndex(final Market market) {
         if (market.history.heldSinceMs != 0 && market.nowMs >= market.retryMs && !market.isSettling) {
             market.retryMs = Long.MAX_VALUE;

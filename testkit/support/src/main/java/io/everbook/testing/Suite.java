@@ -28,15 +28,19 @@ public final class Suite {
      */
     public static final List<String> SITE_GC_FLAGS = List.of("-XX:+UseSerialGC", "-XX:MetaspaceSize=128m", "-Xmn8m");
 
+    private static final long SEED =
+        Long.getLong("everbook.seed", Boolean.getBoolean("everbook.full") ? System.nanoTime() : 1);
+
     private Suite() {
     }
 
     /**
      * Chooses the seed of a random test. It is fixed in the fast and system suites, so that they fail only because of
-     * a change, and new in every run with {@code -Pfull}. {@code -Deverbook.seed} overrides both.
+     * a change, and new in every run with {@code -Pfull}. {@code -Deverbook.seed} overrides both. Every call in a JVM
+     * returns the same seed.
      */
     public static long seed() {
-        return Long.getLong("everbook.seed", Boolean.getBoolean("everbook.full") ? System.nanoTime() : 1);
+        return SEED;
     }
 
     /**
