@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.everbook</groupId>
   <artifactId>everbook</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Everbook</name>
   <description>An embeddable matching engine with a journal, replicated across sites with Aeron Cluster.</description>
@@ -669,6 +669,29 @@
               </resources>
             </configuration>
           </execution>
+          <execution>
+            <id>write-relocation-0.3</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <skip>${unpublished}</skip>
+              <outputDirectory>${project.build.directory}/relocation/0.3</outputDirectory>
+              <filters>
+                <filter>${maven.multiModuleProjectDirectory}/.mvn/relocation/0.3.properties</filter>
+              </filters>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}/.mvn/relocation</directory>
+                  <includes>
+                    <include>${relocation.pom}</include>
+                  </includes>
+                  <filtering>true</filtering>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -694,6 +717,17 @@
             <configuration>
               <file>${project.build.directory}/relocation/0.2/${relocation.pom}</file>
               <pomFile>${project.build.directory}/relocation/0.2/${relocation.pom}</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>install-relocation-0.3</id>
+            <phase>${relocation.phase}</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/relocation/0.3/${relocation.pom}</file>
+              <pomFile>${project.build.directory}/relocation/0.3/${relocation.pom}</pomFile>
             </configuration>
           </execution>
         </executions>

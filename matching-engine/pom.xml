@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0</version>
   </parent>
   <artifactId>everbook-matching-engine</artifactId>
   <name>Everbook Matching Engine</name>

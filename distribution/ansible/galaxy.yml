@@ -1,6 +1,6 @@
 namespace: everbook
 name: exchange
-version: 0.3.0
+version: 0.4.0
 license: [Apache-2.0]
 description: Deploys, upgrades and repairs an Everbook exchange.
 readme: README.md

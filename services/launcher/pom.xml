@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook-replication-parent</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0</version>
     <relativePath>../../replication</relativePath>
   </parent>
   <artifactId>everbook-launcher</artifactId>

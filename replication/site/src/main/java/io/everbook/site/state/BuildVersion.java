@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 /** The release of this build, and its form as a status metric. Stateless. */
 public final class BuildVersion {
     /** The release, which equals the Maven version. */
-    public static final String TEXT = "0.3.0";
+    public static final String TEXT = "0.4.0";
     /** The name of the status metric. */
     public static final String METRIC = "buildVersion";
 
