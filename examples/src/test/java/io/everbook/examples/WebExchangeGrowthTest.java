@@ -111,7 +111,8 @@ class WebExchangeGrowthTest {
             final Set<String> mayBeLost = runWithAStandby();
             final WebInstance survivor = runOnThreeMembers();
             check(survivor, mayBeLost);
-            assertThat(instances()).noneMatch(instance -> instance.log().matches("(?s).*(ERROR|SEVERE|FATAL).*"));
+            assertThat(instances().flatMap(instance -> instance.log().lines())
+                .filter(line -> line.matches(".*(ERROR|SEVERE|FATAL).*"))).isEmpty();
         } catch (final AssertionError | RuntimeException ex) {
             instances().forEach(instance -> System.out.println(instance.site + " logged:\n" + instance.log()));
             throw ex;

@@ -2,8 +2,8 @@ package io.everbook.exchange;
 
 import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
+import io.everbook.api.JournalReader;
 import io.everbook.api.JournalRecord;
-import io.everbook.journal.JournalReader;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -73,16 +73,17 @@ record StorePosition(List<Mark> starts, Mark last) {
      * @throws EverbookException if no promotion explains why they differ.
      */
     long lastKeptIn(final JournalReader journal) {
-        if (last.sequence() == 0 || holds(journal, last)) {
+        // The journal grows meanwhile, so every comparison uses this one end.
+        final long end = journal.lastSequence();
+        if (last.sequence() == 0 || holds(journal, last, end)) {
             return last.sequence();
         }
-        final long end = journal.lastSequence();
         final int generation = generationAt(journal, end);
         if (generation < last.generation() || generation == last.generation() && end < last.sequence()) {
             return BEHIND;
         }
         for (int i = starts.size() - 1; i >= 0 && generation > last.generation(); i--) {
-            if (holds(journal, starts.get(i))) {
+            if (holds(journal, starts.get(i), end)) {
                 final long stored = i == starts.size() - 1 ? last.sequence() : starts.get(i + 1).sequence() - 1;
                 final long lastKept = Math.min(stored, endOf(starts.get(i).generation(), journal, end));
                 if (lastKept < last.sequence()) {
@@ -96,9 +97,9 @@ record StorePosition(List<Mark> starts, Mark last) {
     }
 
     /** A deleted record cannot be compared, and counts as equal. */
-    private static boolean holds(final JournalReader journal, final Mark mark) {
-        if (mark.sequence() < journal.firstSequence() || mark.sequence() > journal.lastSequence()) {
-            return mark.sequence() < journal.firstSequence();
+    private static boolean holds(final JournalReader journal, final Mark mark, final long end) {
+        if (mark.sequence() < journal.firstSequence() || mark.sequence() > end) {
+            return mark.sequence() <= end;
         }
         journal.seek(mark.sequence());
         return journal.next().checksum() == mark.checksum();

@@ -116,14 +116,17 @@ final class TradeFollower implements AutoCloseable {
     }
 
     private boolean findPosition() {
-        // A store that the leader's instance keeps up to date is always ahead, so an earlier position has to do.
-        if (!wasBehind || cursor.lastKept(StorePosition.parse(text)) == StorePosition.BEHIND) {
+        final boolean isActive = backend.isActive();
+        // A store that another instance keeps up to date is always ahead, so an earlier position has to do.
+        final boolean staysBehind = wasBehind && cursor.lastKept(StorePosition.parse(text)) == StorePosition.BEHIND;
+        if (!wasBehind || staysBehind) {
             text = Objects.requireNonNullElse(call(store::position), "");
         }
         final StorePosition position = StorePosition.parse(text);
         final long lastKept = cursor.lastKept(position);
         wasBehind = lastKept == StorePosition.BEHIND;
-        if (wasBehind && backend.isActive()) {
+        // A follower can apply a record before the leader does, so only a lasting lag is an error.
+        if (isActive && staysBehind && wasBehind) {
             throw new StoreException("it has received record " + position.last().sequence() + " of generation "
                 + position.last().generation() + ", which this instance's journal lacks", null);
         }

@@ -1,6 +1,7 @@
 package io.everbook.exchange;
 
 import io.everbook.api.Epoch;
+import io.everbook.api.JournalReader;
 import io.everbook.api.JournalRecord;
 import io.everbook.exchange.StorePosition.Mark;
 import io.everbook.testing.Suite;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +49,24 @@ class StorePositionTest {
     }
 
     @Test
+    void shouldRecogniseAJournalThatCatchesUpDuringTheComparison() {
+        final StorePosition position = position("0 0", 1);
+        try (ScriptedJournal journal = write("0", 1)) {
+            final JournalReader growing = (JournalReader) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {JournalReader.class}, (proxy, method, arguments) -> {
+                    final Object result = method.invoke(journal.reader, arguments);
+                    if ("lastSequence".equals(method.getName())) {
+                        append(journal, "0");
+                    }
+                    return result;
+                });
+
+            assertThat(position.lastKeptIn(growing)).isEqualTo(StorePosition.BEHIND);
+            assertThat(position.lastKeptIn(growing)).isEqualTo(3);
+        }
+    }
+
+    @Test
     void shouldStayWithinItsStatedLengthAndRefuseOtherText() {
         StorePosition position = StorePosition.NONE;
         for (int i = 100; i > 0; i--) {
@@ -77,10 +97,14 @@ class StorePositionTest {
 
     private ScriptedJournal write(final String history, final long timeNs) {
         final ScriptedJournal journal = new ScriptedJournal(directory.resolve("journal" + journals++), timeNs);
+        append(journal, history);
+        return journal;
+    }
+
+    private static void append(final ScriptedJournal journal, final String history) {
         for (final String generation : history.split(" ")) {
             journal.log(journal.commands.termStarted(
                 Epoch.of(Integer.parseInt(generation), journal.engine.sequence()), 0));
         }
-        return journal;
     }
 }

@@ -4,8 +4,9 @@ import io.everbook.api.TradeStore;
 import io.everbook.exchange.StorePosition.Mark;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -19,18 +20,22 @@ class TradeFollowerTest {
     @TempDir
     private Path directory;
 
-    /** Otherwise a standby would never release its journal to retention. */
-    @Test
-    void shouldAdvanceOnAPassiveInstanceAlthoughTheSharedStoreIsAlwaysAhead() {
+    /**
+     * Otherwise a standby would never release its journal to retention. The active instance can be behind too, because
+     * a follower may apply a committed record first.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldAdvanceAlthoughTheSharedStoreIsAlwaysAhead(final boolean isActive) {
         final CompletableFuture<TradeStore.Batch> offered = new CompletableFuture<>();
-        try (ScriptedJournal leader = new ScriptedJournal(directory.resolve("leader"), 1);
-            ScriptedJournal standby = new ScriptedJournal(directory.resolve("journal"), 1)) {
+        try (ScriptedJournal other = new ScriptedJournal(directory.resolve("other"), 1);
+            ScriptedJournal own = new ScriptedJournal(directory.resolve("journal"), 1)) {
             final TradeStore store = new TradeStore() {
                 @Override
                 public String position() {
-                    append(leader, 2);
-                    leader.reader.seek(leader.engine.sequence());
-                    return Mark.of(leader.reader.next()).text();
+                    append(other, 2);
+                    other.reader.seek(other.engine.sequence());
+                    return Mark.of(other.reader.next()).text();
                 }
 
                 @Override
@@ -39,15 +44,15 @@ class TradeFollowerTest {
                     return false;
                 }
             };
-            // The standby receives the records after the follower has found that it lacks them.
-            final Backend passive = (Backend) Proxy.newProxyInstance(getClass().getClassLoader(),
+            // This instance receives the records after the follower has found that it lacks them.
+            final Backend backend = (Backend) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {Backend.class}, (proxy, method, arguments) -> switch (method.getName()) {
                     case "directory" -> directory;
-                    case "hasJournal" -> append(standby, leader.engine.sequence() + 1 - standby.engine.sequence());
-                    default -> false;
+                    case "hasJournal" -> append(own, other.engine.sequence() + 1 - own.engine.sequence());
+                    default -> isActive;
                 });
 
-            final TradeFollower follower = TradeFollower.start("trades", store, passive);
+            final TradeFollower follower = TradeFollower.start("trades", store, backend);
             try (follower) {
                 assertThat(offered).succeedsWithin(Duration.ofSeconds(20)).returns(3L, TradeStore.Batch::lastKept);
             }
