@@ -60,7 +60,7 @@ class ReleasedDataTest {
 
     @Test
     void shouldKeepTheArchivesOfEarlierReleases() {
-        assertThat(releases()).contains("47fd193.zip", "e0f4ec1.zip", "3d74e7a.zip");
+        assertThat(releases()).contains("47fd193.zip", "e0f4ec1.zip", "3d74e7a.zip", "0c799e4.zip");
     }
 
     @ParameterizedTest
