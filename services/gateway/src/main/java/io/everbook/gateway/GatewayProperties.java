@@ -39,7 +39,7 @@ public final class GatewayProperties {
 
     private static final KeyTable KEYS = new KeyTable("Gateway");
     private static final ConfigKey<Path> DIRECTORY = KEYS.add("gateway.dir", PATH,
-        "A dedicated directory on a persistent disk, for checkpoints, stored FIX messages and the media driver.")
+        "A dedicated directory on a persistent disk, for checkpoints, messages to resend and the media driver.")
         .required();
     private static final UpstreamKeys UPSTREAM = new UpstreamKeys(KEYS, "gateway");
     private static final ConfigKey<String> PARTICIPANTS = KEYS.add("gateway.participants", TEXT,

@@ -31,7 +31,8 @@ record SocketPath(boolean isApi, boolean isFutures, boolean isCombined, List<Str
         }
         final Matcher parts = OF_STREAMS.matcher(uri.path());
         ApiError.UNSUPPORTED.unless(parts.matches(),
-            "WebSockets are at /ws, /stream and /ws-api/v3, and for futures at /fapi/ws and /fapi/stream.");
+            "WebSockets are at /ws, /stream and /ws-api/v3, and for futures at /fapi/ws, /fapi/stream and "
+                + FUTURES_API + ".");
         final boolean isCombined = parts.group(2) != null;
         final String named = isCombined ? String.join("/", uri.parameters().getOrDefault("streams", List.of()))
             : Objects.requireNonNullElse(parts.group(3), "");
