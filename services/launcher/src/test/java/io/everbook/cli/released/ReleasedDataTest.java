@@ -115,8 +115,9 @@ class ReleasedDataTest {
         final String fullReplay = "replay --orders --snapshots " + Files.createDirectory(work.resolve("none"));
         assertHolds("from the first record", journal(fullReplay), reported);
 
-        // With this record, the site would recognise a copy and discard its log, unlike a site that is upgraded.
+        // With these records, the site would recognise a copy and discard its log, unlike a site that is upgraded.
         Files.deleteIfExists(work.resolve("site/original"));
+        Files.deleteIfExists(work.resolve("site/original.inodes"));
         final Properties config = siteConfig();
         final ByteArrayOutputStream status = new ByteArrayOutputStream();
         try (Site site = Site.launch(SiteProperties.of(config).conclude(), StopPoints.NONE, exitCode -> { },
