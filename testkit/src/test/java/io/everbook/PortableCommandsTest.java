@@ -1,6 +1,8 @@
 package io.everbook;
 
 import io.everbook.cli.Everbook;
+import io.everbook.gateway.sandbox.BinaryClient;
+import io.everbook.gateway.sandbox.SocketClient;
 import io.everbook.journal.Platform;
 import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -77,12 +80,23 @@ class PortableCommandsTest {
             Waiting.until(() -> output.indexOf("READY") >= 0 || !serve.isAlive(), TIMEOUT_MS, output::toString);
             assertThat(Files.readString(directory.resolve("serve.err"))).doesNotContain("native", "Exception");
             assertThat(served.resolve("history/history.db")).isNotEmptyFile();
+            assertBinaryPortsRespond(output);
             final String url = Pattern.compile("JSON at (\\S+)").matcher(output).results().findFirst().orElseThrow()
                 .group(1);
             return Tools.run("sh", ORDER, url, trader + ".api", served.resolve("keys/" + trader + ".pem").toString(),
                 "symbol=ETHUSDT&type=LIMIT&timeInForce=GTC&price=2000&quantity=1&side=" + side);
         } finally {
             serve.kill();
+        }
+    }
+
+    private static void assertBinaryPortsRespond(final CharSequence output) {
+        final MatchResult ports = Pattern.compile("Binary order entry on port (\\d+), and its feed on port (\\d+)")
+            .matcher(output).results().findFirst().orElseThrow();
+        try (BinaryClient entry = new BinaryClient(SocketClient.connect(Integer.parseInt(ports.group(1))));
+            BinaryClient feed = new BinaryClient(SocketClient.connect(Integer.parseInt(ports.group(2))))) {
+            assertThat(entry.login("", 0).send('U', new byte[1]).receive().type()).as("a refusal").isEqualTo('+');
+            assertThat(feed.login("", 1).receive().type()).as("Login Accepted").isEqualTo('A');
         }
     }
 

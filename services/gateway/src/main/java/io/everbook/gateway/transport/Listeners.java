@@ -135,7 +135,8 @@ public final class Listeners implements AutoCloseable {
         if (System.nanoTime() - warnedNs >= WARNING_NS) {
             warnedNs = System.nanoTime();
             warnings.accept("a connection from " + proxy.getHostAddress() + " had no valid PROXY protocol header;"
-                + " enable the protocol at that proxy, or check fix.proxyProtocol and json.proxyProtocol");
+                + " enable the protocol at that proxy, or check fix.proxyProtocol, json.proxyProtocol and"
+                + " binary.proxyProtocol");
         }
     }
 

@@ -4,6 +4,7 @@ import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
 import io.everbook.api.Remark;
 import io.everbook.api.RevokeKey;
+import io.everbook.gateway.LoadBalancerSettings;
 import io.everbook.gateway.sandbox.BinaryClient;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
@@ -159,6 +160,24 @@ class BinaryEntryTest extends BinaryFixture {
         final BinaryClient ann = loggedOn(ANN);
         ann.send(order(1, Side.BUY, PRICE), true);
         expect(ann, OrderAcceptedDecoder.TEMPLATE_ID);
+    }
+
+    @Test
+    void shouldCountTheAddressesThatAProxyStatesAtBothPorts() {
+        restart(gatewayConfig().maxConnections(10, 1)
+            .loadBalancer(new LoadBalancerSettings().trustedProxies("127.0.0.1").binaryProxyProtocol(true)));
+        final int feed = served.gateway().binaryFeedPort();
+
+        assertThat(proxied(served.gateway().binaryPort(), "192.0.2.1").login("", 0)
+            .send('U', BinaryClient.logon(ANN, signers.get(ANN), 0, 0)).receive().type()).isEqualTo('A');
+        assertThat(ending(proxied(feed, "192.0.2.1").login("", 1))).contains("too many connections");
+        assertThat(proxied(feed, "192.0.2.2").login("", 1).receive().type()).isEqualTo('A');
+    }
+
+    private BinaryClient proxied(final int port, final String source) {
+        final BinaryClient line = connect(port);
+        line.write(("PROXY TCP4 " + source + " 127.0.0.1 4711 " + port + "\r\n").getBytes(US_ASCII), true);
+        return line;
     }
 
     @Test
