@@ -26,7 +26,7 @@ import java.util.function.IntToLongFunction;
  * @param interest the interest for one rate period, in millionths.
  * @param damper the largest adjustment of the premium towards the interest, in millionths.
  * @param cap the largest funding rate for one rate period, in millionths.
- * @param slippage the basis of a liquidation's distance from the mark (LIQ-1, LIQ-3), in millionths.
+ * @param slippage the tolerance that limits a liquidation's price (LIQ-1, LIQ-3), in millionths.
  * @param penalty the largest liquidation fee, in millionths of a fill's value.
  * @param sliceAbove the value above which a position is liquidated in slices.
  * @param slice the size of a slice, in millionths of the position, or 0 to close it at once.
@@ -61,7 +61,7 @@ public record PerpetualSettings(
      * @param interest the interest for one rate period, in millionths.
      * @param damper the largest adjustment of the premium towards the interest, in millionths.
      * @param cap the largest funding rate for one rate period, in millionths.
-     * @param slippage the basis of a liquidation's distance from the mark (LIQ-1, LIQ-3), in millionths.
+     * @param slippage the tolerance that limits a liquidation's price (LIQ-1, LIQ-3), in millionths.
      * @param penalty the largest liquidation fee, in millionths of a fill's value.
      * @param sliceAbove the value above which a position is liquidated in slices.
      * @param slice the size of a slice, in millionths of the position, or 0 to close it at once.
@@ -394,7 +394,7 @@ public record PerpetualSettings(
         }
 
         /**
-         * Sets the basis of a liquidation's distance from the mark (LIQ-1, LIQ-3), in millionths.
+         * Sets the tolerance that limits a liquidation's price (LIQ-1, LIQ-3), in millionths.
          *
          * @param slippage the value; the default is the rate, and at most 50,000.
          * @return this.
