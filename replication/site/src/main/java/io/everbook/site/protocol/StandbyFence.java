@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
  * Keeps members that start without a leader, or have had none for a while, from electing one until every standby has
  * shown that it was not promoted, or an operator overrides that.
  */
-final class StandbyFence {
+public final class StandbyFence {
+    /** How long the members may be without a leader. No election takes this long, and no operator is quicker. */
+    public static final long LEADERLESS_NS = TimeUnit.SECONDS.toNanos(5);
     /** An older beacon proves nothing. */
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
-    /** No election takes this long, and no operator is quicker. */
-    private static final long LEADERLESS_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final SiteView view;
     private boolean isOverridden;

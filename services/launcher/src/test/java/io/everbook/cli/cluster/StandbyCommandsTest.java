@@ -199,9 +199,11 @@ class StandbyCommandsTest {
     }
 
     private void soDoesAQuorumThatWasAway() {
-        Stream.of(0, 1).forEach(site -> sites.process(site).signal("STOP"));
+        final int leader = sites.awaitLeader();
+        final List<Integer> away = List.of(leader, leader == 1 ? 0 : 1);
+        away.forEach(site -> sites.process(site).signal("STOP"));
         awaitStatus("OUTAGE: waiting");
-        Stream.of(0, 1).forEach(site -> sites.process(site).signal("CONT"));
+        away.forEach(site -> sites.process(site).signal("CONT"));
         await("three that wait", () -> at(0, "status --timeout 700").split("OUTAGE: waiting").length > 3);
         assertThat(at(0, "status --timeout 700")).doesNotContain("LEADER");
 

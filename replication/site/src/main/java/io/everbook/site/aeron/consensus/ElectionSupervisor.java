@@ -8,6 +8,7 @@ import io.everbook.embedded.StopPoints;
 import io.everbook.logging.Log;
 import io.everbook.site.SiteClock;
 import io.everbook.site.aeron.log.LogSnapshots;
+import io.everbook.site.protocol.StandbyFence;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.concurrent.TimeUnit;
@@ -163,9 +164,13 @@ public final class ElectionSupervisor {
 
     /**
      * After a pause of this thread, heartbeats wait in the sockets, and Aeron would check its timeouts before it reads
-     * them. The check is postponed, though not twice in a row.
+     * them. The check is postponed, though not twice in a row. If a standby may have been promoted during the pause,
+     * those heartbeats prove nothing, so a leader resigns and the next election passes the {@link StandbyFence}.
      */
     private boolean isResuming(final boolean isSettled, final long nowNs) {
+        if (nowNs - ranNs > StandbyFence.LEADERLESS_NS && isSettled && leads() && members.all().length > 1) {
+            nomination.resign();
+        }
         final long waitNs = timeouts.inForce().heartbeatTimeoutNs() / RESUMING_DIVISOR;
         if (nowNs - ranNs > 2 * waitNs && ranNs - resumedNs > 0) {
             resumedNs = nowNs + waitNs;

@@ -53,6 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -87,6 +88,7 @@ final class ScriptedCluster implements AutoCloseable {
     private final Publication toModule;
     private final Subscription fromModule;
     private final Subscription log;
+    private volatile long pauseEndNs = System.nanoTime();
     private long ballot = -1;
     private long logEnd;
     private int commitMessages;
@@ -134,7 +136,17 @@ final class ScriptedCluster implements AutoCloseable {
         final ElectionSupervisor supervisor = new ElectionSupervisor(clock, nomination, members, sessions,
             new AdaptiveTimeouts(timers, Log.to(System.err)), new Pauses(),
             new LogSnapshots(new SnapshotRule(0, 2), context.clusterDir().toPath(), directory), context);
-        return members.launch(context.clusterClock(new ElectionClock(clock, supervisor::supervise)), sessions);
+        return members.launch(context.clusterClock(new ElectionClock(clock, () -> {
+            for (final long endNs = pauseEndNs; System.nanoTime() - endNs < 0;) {
+                LockSupport.parkNanos(endNs - System.nanoTime());
+            }
+            supervisor.supervise();
+        })), sessions);
+    }
+
+    /** Stops the thread of a guarded module, while its driver goes on receiving. */
+    void pause(final long durationNs) {
+        pauseEndNs = System.nanoTime() + durationNs;
     }
 
     private static ClusteredService idleService() {

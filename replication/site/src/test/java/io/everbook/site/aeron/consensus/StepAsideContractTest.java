@@ -3,6 +3,7 @@ package io.everbook.site.aeron.consensus;
 import io.aeron.cluster.ClusterControl.ToggleState;
 import io.aeron.cluster.ElectionState;
 import io.everbook.site.aeron.log.LogPublication;
+import io.everbook.site.protocol.StandbyFence;
 import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,6 +59,21 @@ class StepAsideContractTest {
 
         cluster.await("a canvass", () -> {
             cluster.canvass(1, term, end);
+            return cluster.state() == ElectionState.CANVASS;
+        });
+    }
+
+    @Test
+    void shouldCanvassAfterAPauseThatWasLongEnoughForAPromotion() {
+        cluster = new ScriptedCluster(directory, true);
+        final long term = cluster.elect(-1, 0);
+        final long end = cluster.join(term, 0);
+        cluster.await(ElectionState.CLOSED);
+
+        cluster.pause(StandbyFence.LEADERLESS_NS + TimeUnit.SECONDS.toNanos(1));
+
+        cluster.await("a canvass, although a follower has never been silent", () -> {
+            cluster.append(term, end);
             return cluster.state() == ElectionState.CANVASS;
         });
     }
