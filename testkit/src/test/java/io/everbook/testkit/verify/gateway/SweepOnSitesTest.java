@@ -2,6 +2,7 @@ package io.everbook.testkit.verify.gateway;
 
 import io.everbook.api.CancelOrder;
 import io.everbook.api.ChangeInstrumentState;
+import io.everbook.api.ChangeSetting;
 import io.everbook.api.Command;
 import io.everbook.api.ExchangeListener;
 import io.everbook.api.NewOrder;
@@ -17,6 +18,7 @@ import io.everbook.gateway.sandbox.SocketClient;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.SettingKey;
 import io.everbook.protocol.Side;
 import io.everbook.site.Journals;
 import io.everbook.site.access.NewKey;
@@ -74,6 +76,7 @@ class SweepOnSitesTest {
         providers.start(3, 0);
         operator = new Trader(SandboxMarket.OPERATOR, "operator");
         operator.decide(new RaiseLimits().maxOrders(1 << 20));
+        operator.decide(new ChangeSetting().key(SettingKey.MAX_LIVE_ORDERS).value(1 << 20));
         operator.decide(new SetOrderLimits().instrument(BUSY_INSTRUMENT).maxIcebergParts(1_000));
         maker = logOn(MAKER);
         for (int i = 0; i < ICEBERGS; i++) {
