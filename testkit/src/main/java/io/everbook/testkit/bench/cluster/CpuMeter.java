@@ -57,7 +57,7 @@ final class CpuMeter {
 
     /** Starts to measure a site by its stages. */
     static CpuMeter ofStages(final long pid) {
-        return new CpuMeter(() -> ThreadTimes.of(pid));
+        return new CpuMeter(new ThreadTimes(pid)::read);
     }
 
     /** {@return the CPU microseconds per command since the last call or the start, by process name} */

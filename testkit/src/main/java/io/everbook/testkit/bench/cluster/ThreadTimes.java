@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +22,16 @@ final class ThreadTimes {
         Map.entry("C2 ", "compilers"), Map.entry("sender", "driver"), Map.entry("receiver", "driver"),
         Map.entry("driver-cond", "driver"));
 
-    private ThreadTimes() {
+    private final long pid;
+    /** The last reading of each thread. Those that have ended stay, because the JVM ends its idle compiler threads. */
+    private final Map<File, Map.Entry<String, Long>> threads = new HashMap<>();
+
+    ThreadTimes(final long pid) {
+        this.pid = pid;
     }
 
     /** Returns the CPU nanoseconds so far by stage, or zeros on a system other than Linux. */
-    static Map<String, Long> of(final long pid) {
+    Map<String, Long> read() {
         final Map<String, Long> times = new LinkedHashMap<>();
         STAGES.forEach(stage -> times.put(stage.getValue(), 0L));
         times.put(OTHERS, 0L);
@@ -33,11 +39,12 @@ final class ThreadTimes {
         for (final File task : Objects.requireNonNullElse(tasks, new File[0])) {
             try {
                 final long ns = Long.parseLong(read(task, "schedstat").split(" ")[0]);
-                times.merge(stage(read(task, "comm")), ns, Long::sum);
+                threads.put(task, Map.entry(stage(read(task, "comm")), ns));
             } catch (final IOException ended) {
                 continue;
             }
         }
+        threads.values().forEach(thread -> times.merge(thread.getKey(), thread.getValue(), Long::sum));
         return times;
     }
 

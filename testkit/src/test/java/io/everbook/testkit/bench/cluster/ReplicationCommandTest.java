@@ -66,7 +66,8 @@ class ReplicationCommandTest {
         final JsonObject exchange = round.getAsJsonObject("exchange");
         assertThat(exchange.get("logicVersion").getAsInt()).isEqualTo(MatchingEngine.LOGIC_VERSION);
         assertThat(exchange.getAsJsonObject("threadUsPerCommand").asMap().values())
-            .anyMatch(threads -> threads.getAsJsonObject().get("snapshots").getAsDouble() > 0);
+            .allMatch(threads -> threads.getAsJsonObject().get("compilers").getAsDouble() >= 0)
+            .filteredOn(threads -> threads.getAsJsonObject().get("service").getAsDouble() > 0).hasSize(3);
         for (final String side : List.of("echo", "exchange")) {
             assertThat(round.getAsJsonObject(side).get("timed").getAsInt()).as(side).isEqualTo(4 * 1_000);
             assertThat(round.getAsJsonObject(side).get("throughput").getAsLong()).as(side).isPositive();
