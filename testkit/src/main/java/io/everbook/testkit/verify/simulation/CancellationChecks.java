@@ -84,8 +84,8 @@ final class CancellationChecks {
     private boolean isRequestedAgain(final Withdrawal terms, final DecidedRecord commit) {
         boolean isRequested = false;
         for (DecidedRecord record = commit; !cuts.contains(record); record = record.parent) {
-            isRequested |= record.stored.is(RequestWithdrawalDecoder.TEMPLATE_ID)
-                && record.reports(WithdrawalState.HELD) && record.updates.get(0).terms().equals(terms);
+            isRequested |= record.stored.is(RequestWithdrawalDecoder.TEMPLATE_ID) && record.updates.stream()
+                .anyMatch(update -> update.state() == WithdrawalState.HELD && update.terms().equals(terms));
             if (isRequested && submissions.contains(new Submission(terms, record.stored.end().generation()))) {
                 return true;
             }
