@@ -131,6 +131,7 @@ public final class ElectionSupervisor {
     private void onState(final long now) {
         final long nowNs = System.nanoTime();
         final boolean quorum = preVote.isQuorum(nowNs, now == ElectionState.CANVASS.code());
+        nomination.unopposed(preVote.isUnopposed(nowNs, context.electionTimeoutNs()));
         context.appointedLeaderId(nomination.appointed(nowNs, quorum, context.electionTimeoutNs()));
         if (quorum && preVote.cannotWin(context.appointedLeaderId())) {
             nomination.onTargetCannotWin(nowNs, context.electionTimeoutNs());

@@ -24,7 +24,8 @@ import java.util.function.IntSupplier;
  * <p>In a switchover, the target requests votes as soon as Aeron allows, which is when all members have canvassed once.
  * The other members wait for twice the heartbeat timeout in force, or for one ballot if the target cannot win.
  *
- * <p>A member that has stepped aside, or is otherwise unfit to lead, requests votes only if nobody else has won.
+ * <p>A member that has stepped aside, or is otherwise unfit to lead, requests votes only if nobody else has won, or
+ * if nobody else can win.
  *
  * <p>Used by the consensus module's thread, except for the methods that say otherwise.
  */
@@ -55,6 +56,7 @@ public final class Nomination {
     private volatile boolean hasResigned;
     private long canvassNs;
     private boolean canvassed;
+    private boolean isUnopposed;
     private volatile boolean isFounding;
     private long nominatedNs;
 
@@ -158,6 +160,11 @@ public final class Nomination {
         isBehind = hasBacklog;
     }
 
+    /** Ends every deferral while no other member can win, because waiting would only prolong the outage. */
+    void unopposed(final boolean nobodyElseCanWin) {
+        isUnopposed = nobodyElseCanWin;
+    }
+
     /** The consensus module's random source, which determines the nomination delay. */
     public Random random() {
         return new Delay();
@@ -185,8 +192,7 @@ public final class Nomination {
         if (isFounding && nowNs - canvassNs < timers.canvassTimeoutNs()) {
             return members.get(0).id();
         }
-        final int rounds = (hasResigned ? RESIGNED : isLast || isUnfit ? LAST : isAside ? 1 : 0)
-            + (isBehind && elected >= 0 ? 1 : 0);
+        final int rounds = isUnopposed ? 0 : deferredRounds();
         final long waitNs = (rank(elected < 0 ? lastLeader.getAsInt() : elected) + rounds * members.size()) * ballotNs;
         return nowNs - canvassNs < waitNs ? NO_CANDIDATE : Aeron.NULL_VALUE;
     }
@@ -208,6 +214,11 @@ public final class Nomination {
         final boolean again = nowNs - nominatedNs < ONE_ELECTION_NS;
         nominatedNs = nowNs;
         return again ? chance.nextDouble() : 0;
+    }
+
+    private int deferredRounds() {
+        return (hasResigned ? RESIGNED : isLast || isUnfit ? LAST : isAside ? 1 : 0)
+            + (isBehind && elected >= 0 ? 1 : 0);
     }
 
     private int rank(final int leader) {

@@ -20,6 +20,7 @@ final class PreVoteCheck {
     private long[] reportedNs = {};
     private long[] receivedNs = {};
     private int[] reports = {};
+    private long opposedNs;
 
     PreVoteCheck(final ConsensusMembers members, final AdaptiveTimeouts timeouts) {
         this.members = members;
@@ -40,11 +41,25 @@ final class PreVoteCheck {
             reports = new int[all.length];
         }
         int canvassing = isCanvassing ? 1 : 0;
+        boolean canAnotherWin = false;
         for (int i = 0; i < all.length; i++) {
             onMessage(i, all[i].timeOfLastAppendPositionNs(), nowNs, isCanvassing);
-            canvassing += all[i].id() != members.self() && reports[i] >= REPORTS ? 1 : 0;
+            if (all[i].id() != members.self() && reports[i] >= REPORTS) {
+                canvassing++;
+                canAnotherWin |= ClusterMember.isQuorumCandidate(all, all[i]);
+            }
         }
-        return all.length > 0 && canvassing >= ClusterMember.quorumThreshold(all.length);
+        final boolean isQuorum = all.length > 0 && canvassing >= ClusterMember.quorumThreshold(all.length);
+        opposedNs = isQuorum && !canAnotherWin ? opposedNs : nowNs;
+        return isQuorum;
+    }
+
+    /**
+     * Whether a quorum canvasses in which no other member can win. This must have lasted for a heartbeat timeout and a
+     * ballot, so that a member that notices the election late, or that this site cannot hear, has had its turn.
+     */
+    boolean isUnopposed(final long nowNs, final long ballotNs) {
+        return nowNs - opposedNs >= timeouts.inForce().heartbeatTimeoutNs() + ballotNs;
     }
 
     /** Whether another member canvasses with a log that is too short for the votes of a quorum. */

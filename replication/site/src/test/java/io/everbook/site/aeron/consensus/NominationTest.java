@@ -51,6 +51,15 @@ class NominationTest {
     }
 
     @Test
+    void shouldWaitOnlyForItsTurnWhileNobodyElseCanWin() {
+        final Nomination nomination = nomination(2, 0);
+        nomination.unfit(true, false);
+        nomination.unopposed(true);
+
+        assertThat(waitedMs(nomination, 2)).isEqualTo(20);
+    }
+
+    @Test
     void shouldCountFromTheLeaderThatWasElectedLastWhateverTheLogHasToldYet() {
         final Nomination nomination = nomination(2, 0);
         nomination.elected(1);

@@ -72,6 +72,27 @@ class PreVoteCheckTest {
         assertThat(preVote.cannotWin(1)).isFalse();
     }
 
+    @Test
+    void shouldBeUnopposedOnlyAfterNobodyElseCouldWinForAHeartbeatTimeoutAndABallot() {
+        members[0].leadershipTermId(1).logPosition(128);
+        members[1].leadershipTermId(1).logPosition(64);
+        heard(1);
+        heard(1);
+        assertThat(isUnopposedAfter(210)).isFalse();
+        assertThat(isUnopposedAfter(10)).isTrue();
+
+        members[2].leadershipTermId(1).logPosition(64);
+        assertThat(isUnopposedAfter(10)).as("member 2 would vote for member 1").isFalse();
+        assertThat(isUnopposedAfter(1_000)).isFalse();
+    }
+
+    private boolean isUnopposedAfter(final int ms) {
+        for (int i = 0; i < ms; i += 10) {
+            heard(1);
+        }
+        return preVote.isUnopposed(nowNs, 20 * MS);
+    }
+
     private boolean heard(final int member) {
         nowNs += 10 * MS;
         hears(member);

@@ -90,6 +90,24 @@ class StepAsideContractTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
+    void shouldNotLeaveAnElectionToAMemberThatCannotWinIt() {
+        // The 15 ballots that a resigned member leaves to the others would outlast the test.
+        cluster = new ScriptedCluster(directory, true, Map.of("electionTimeout", 3_000L));
+        cluster.nomination.elected(0);
+        final long term = cluster.elect(-1, 0);
+        cluster.join(term, 0);
+        cluster.await(ElectionState.CLOSED);
+
+        cluster.nomination.resign();
+
+        cluster.await("a ballot, because member 1 has a shorter log and member 2 is silent", () -> {
+            cluster.canvass(1, term, 0);
+            return cluster.state() == ElectionState.CANDIDATE_BALLOT;
+        });
+    }
+
+    @Test
     void shouldShowWhetherTheLogOfALeaderHasLaterEntries() {
         cluster = new ScriptedCluster(directory, true);
         final LogPublication log = new LogPublication(cluster.aeron.countersReader());
