@@ -15,7 +15,8 @@ import java.util.function.Function;
  *
  * <p>Aeron Cluster's client is given all members, but uses only the first that it reaches. That member may be
  * partitioned or unhealthy and never respond. If the first attempt is slow, this class therefore starts a separate
- * attempt for every member in parallel. It uses the first connection and closes the other attempts.
+ * attempt for every member in parallel. It uses the first connection and closes the other attempts. While all
+ * attempts wait for a leader that does not listen, it asks again, because the members may since have elected another.
  */
 final class LeaderSearch implements AutoCloseable {
     static final int NO_MEMBER = -1;
@@ -23,6 +24,8 @@ final class LeaderSearch implements AutoCloseable {
     private static final long ALONE_NS = 100_000_000L;
     /** Reaching a site takes one round trip. The response stream, the challenge and the commit take four more. */
     private static final int ROUND_TRIPS_TO_CONNECT = 5;
+    /** A leader that does not listen is awaited for this part of the timeout before the members are asked again. */
+    private static final int REDIRECTED_DIVISOR = 4;
     /** Enough for a leader that is 300 ms away. */
     private static final long FARTHEST_NS = 2_000_000_000L;
 
@@ -36,6 +39,7 @@ final class LeaderSearch implements AutoCloseable {
     private long aloneNs = ALONE_NS;
     private long repeatNs;
     private long unreachedNs;
+    private long reachedNs;
     private long timeoutNs;
     private long limitNs;
     private long reached;
@@ -95,6 +99,7 @@ final class LeaderSearch implements AutoCloseable {
         }
         if (timeoutNs > 0) {
             endIfLate();
+            repeatIfMisdirected();
         }
         return null;
     }
@@ -157,6 +162,16 @@ final class LeaderSearch implements AutoCloseable {
         }
     }
 
+    private void repeatIfMisdirected() {
+        final long nowNs = clock.nanoTime();
+        if (reached > 0 || !isAnyReached) {
+            reachedNs = nowNs;
+        } else if (nowNs - reachedNs > timeoutNs / REDIRECTED_DIVISOR) {
+            reachedNs = nowNs;
+            askAny(members);
+        }
+    }
+
     private void endIfLate() {
         final long ageNs = clock.nanoTime() - startNs;
         final long reachedNow = attempts.stream().filter(LeaderSearch::hasReached).count();
@@ -180,7 +195,7 @@ final class LeaderSearch implements AutoCloseable {
         return isAnyReached;
     }
 
-    private static boolean hasReached(final AeronCluster.AsyncConnect attempt) {
+    static boolean hasReached(final AeronCluster.AsyncConnect attempt) {
         return attempt.state().compareTo(AeronCluster.AsyncConnect.State.SEND_MESSAGE) >= 0;
     }
 
