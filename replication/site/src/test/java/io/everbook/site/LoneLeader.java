@@ -49,7 +49,7 @@ public final class LoneLeader implements AutoCloseable {
     private final SiteDirectory files;
     private final SiteService service;
     private final ClientSession client;
-    private boolean isModuleClosed;
+    private String moduleError;
     private long terms;
     private long time;
     private long position;
@@ -132,14 +132,18 @@ public final class LoneLeader implements AutoCloseable {
         egress.clear();
     }
 
-    /** The consensus module closes before the service has read all of the log. */
-    public void closeConsensusModule() {
-        isModuleClosed = true;
+    /**
+     * The consensus module closes before the service has read all of the log.
+     *
+     * @param error Aeron's message for each later request.
+     */
+    public void closeConsensusModule(final String error) {
+        moduleError = error;
     }
 
     private boolean reachModule() {
-        if (isModuleClosed) {
-            throw new ClusterException("publication is not connected");
+        if (moduleError != null) {
+            throw new ClusterException(moduleError);
         }
         return true;
     }

@@ -23,8 +23,8 @@ public final class AeronTexts {
     /** Errors of a full file system. The JVM reports the last one when a sparse mapped file cannot grow. */
     public static final Set<String> NO_SPACE = Set.of(
         "insufficient usable storage", LOW_STORAGE, "No space left", "Disk quota exceeded", "unsafe memory access");
-    /** The error of a service's request to a consensus module that has closed. */
-    public static final String MODULE_CLOSED = "publication is not connected";
+    /** Errors of a service's request after the consensus module, or the service's Aeron client, has closed. */
+    public static final Set<String> MODULE_CLOSED = Set.of("publication is not connected", "publication is closed");
     /** The timeout of a cluster client that is paused while it turns to a new leader. It then closes itself. */
     public static final String LEADER_CHANGE_TIMEOUT = "failed to add new leader ingress publication";
     /** Errors of a copy of the log that the other site has abandoned. The site that needs the log asks again. */

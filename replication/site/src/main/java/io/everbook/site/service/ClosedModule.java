@@ -13,7 +13,7 @@ final class ClosedModule {
 
     /** Rethrows a failure that has any other cause. */
     static void tolerate(final ClusterException failure) {
-        if (!failure.getMessage().contains(AeronTexts.MODULE_CLOSED)) {
+        if (AeronTexts.MODULE_CLOSED.stream().noneMatch(failure.getMessage()::contains)) {
             throw failure;
         }
     }

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 
@@ -74,10 +76,11 @@ class DueTimerTest {
         assertThat(site.timerIds).doesNotHaveDuplicates();
     }
 
-    @Test
-    void shouldNotFailASiteThatStopsWhileWorkIsDue() {
+    @ParameterizedTest
+    @ValueSource(strings = {"publication is not connected", "publication is closed"})
+    void shouldNotFailASiteThatStopsWhileWorkIsDue(final String error) {
         schedule(1, 5_000);
-        site.closeConsensusModule();
+        site.closeConsensusModule(error);
         schedule(2, 3_000);
         site.beginTerm();
 
