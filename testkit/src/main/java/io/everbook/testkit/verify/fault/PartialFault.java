@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
  * service manager would do. The fault is over when every member applies new records.
  */
 public final class PartialFault extends Fault {
-    /** Matches the errors with which a site halts when a stall has outlasted Aeron's timeouts of 10 s. */
+    /** Matches Aeron's timeouts and lost connections in a stall, and the halt after one of more than 10 s. */
     static final String HALTED =
-        "ERROR .*((ConductorService|Driver|Client)Timeout|(Agent|Cluster)Termination)Exception.*"
-        + "|ERROR .*(local archive is not connected|connection to the archive has been closed).*"
+        "ERROR .*(io\\.aeron\\.exceptions\\.\\w+|(Agent|Cluster)Termination)Exception.*"
+        + "|ERROR .*(archive|publication) (is not connected|is closed|has been closed).*"
         + "|FATAL .* ended because of the error logged above.*";
     /** Longer than a stream survives without packets, so that the member must catch up afterwards. */
     private static final long LAG_NS = TimeUnit.MILLISECONDS.toNanos(700);

@@ -3,6 +3,7 @@ package io.everbook.testkit.verify.run;
 import io.everbook.testkit.verify.fault.FaultKind;
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
 import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +21,21 @@ class FaultRecordTest {
         assertThat(killed.silences(delayed)).isTrue();
         assertThat(killed.silences(later)).isFalse();
         assertThat(delayed.silences(killed)).isFalse();
+    }
+
+    @Test
+    void shouldExplainAeronsTimeoutsAndLostConnectionsAtAStalledSiteButNoOtherError() {
+        assertThat(List.of(
+            "ERROR inquiry agent: io.aeron.exceptions.TimeoutException: ERROR - Archive connect timeout",
+            "ERROR driver: io.aeron.exceptions.ControlProtocolException: ERROR - unknown subscription: 6921",
+            "ERROR service container: io.aeron.exceptions.AeronException: ERROR - Aeron client is terminating",
+            "ERROR io.aeron.archive.client.ArchiveException: ERROR - response channel from archive is not connected"))
+            .allMatch(FaultKind.STALLED_THREAD::explains);
+        assertThat(List.of(
+            "ERROR watch: java.lang.NullPointerException",
+            "ERROR archive: io.aeron.archive.client.ArchiveException: ERROR - CRC checksum mismatch",
+            "FATAL in the start of a term, sequence=7 logPosition=96: the site halts"))
+            .noneMatch(FaultKind.STALLED_THREAD::explains);
     }
 
     private static FaultRecord strike(final FaultKind kind) {
