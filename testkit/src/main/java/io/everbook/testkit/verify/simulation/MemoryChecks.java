@@ -3,6 +3,7 @@ package io.everbook.testkit.verify.simulation;
 import io.everbook.protocol.DecreeKind;
 import io.everbook.site.generation.ControlCommand;
 import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.LogPosition;
 import io.everbook.site.protocol.Peers;
 import io.everbook.site.protocol.SiteIds;
@@ -43,8 +44,10 @@ final class MemoryChecks {
         stored = site.disk.obligations;
         positions = stored.positions;
         lackedLogFiles = site.disk.logGeneration() == 0;
+        // A site that died before it replaced an earlier generation's log has not voted in its present generation.
+        final boolean isLogCurrent = site.disk.logGeneration() >= History.read(site.disk::read, "").number();
         stored.doubt(site.disk.isCopy() ? Trust.COPIED
-            : site.disk.hasLostUnsyncedLog() ? Trust.POWER_CUT : Trust.INTACT);
+            : site.disk.hasLostUnsyncedLog() && isLogCurrent ? Trust.POWER_CUT : Trust.INTACT);
     }
 
     /** A member must miss its log if it has records of its generation, or has created that log's files before. */

@@ -21,6 +21,13 @@ class SimulationTest {
         assertThat(new Campaign(null).run(Suite.seed(), Suite.size(500, 2_000))).isNull();
     }
 
+    /** A customer repeats a withdrawal in one, and power fails during a change of generation in the other. */
+    @Test
+    void shouldRaiseNoFalseAlarmInTwoRareRuns() {
+        assertThat(new Campaign(null).run(2027010803198L, 1)).isNull();
+        assertThat(new Campaign(null).run(2027010864586L, 1)).isNull();
+    }
+
     @Test
     void shouldRepeatARunFromItsSeed() {
         assertThat(trace(7)).hasSizeGreaterThan(20).isEqualTo(trace(7)).isNotEqualTo(trace(8));
