@@ -31,8 +31,8 @@ final class ElectionTimeouts {
     private static final int JOINING = 3;
     private static final long LONGEST_JOINING_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LEADERS_FIRST_COMMIT_NS = TimeUnit.SECONDS.toNanos(5);
-    /** Shorter, because a follower that waits in vain withholds its vote. */
-    private static final long FOLLOWERS_FIRST_COMMIT_NS = TimeUnit.SECONDS.toNanos(2);
+    /** Just above the time that a new leader allows itself, because a follower that waits withholds its vote. */
+    private static final long FOLLOWERS_FIRST_COMMIT_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
     private static final int STARTING = 10;
     /** The start-up period, during which the timeouts do not adapt either. */
     private static final long SETTLING_NS = ElectionSupervisor.WARMING_UP_NS;

@@ -164,7 +164,7 @@ class ElectionSupervisorTest {
         enter(ElectionState.FOLLOWER_READY);
         enter(ElectionState.CLOSED);
 
-        assertThat(conductor.silenceLimitNs() / MS).isEqualTo(way == ElectionState.FOLLOWER_BALLOT ? 2_000 : 200);
+        assertThat(conductor.silenceLimitNs() / MS).isEqualTo(way == ElectionState.FOLLOWER_BALLOT ? 1_500 : 200);
         settle();
         assertThat(silenceMs()).as("after the first commit").isEqualTo(200);
     }
