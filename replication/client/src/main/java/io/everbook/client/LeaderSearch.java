@@ -39,7 +39,8 @@ final class LeaderSearch implements AutoCloseable {
     private long aloneNs = ALONE_NS;
     private long repeatNs;
     private long unreachedNs;
-    private long reachedNs;
+    /** When a site last listened to an attempt, or the members were last asked again. */
+    private long misdirectedSinceNs;
     private long timeoutNs;
     private long limitNs;
     private long reached;
@@ -165,9 +166,9 @@ final class LeaderSearch implements AutoCloseable {
     private void repeatIfMisdirected() {
         final long nowNs = clock.nanoTime();
         if (reached > 0 || !isAnyReached) {
-            reachedNs = nowNs;
-        } else if (nowNs - reachedNs > timeoutNs / REDIRECTED_DIVISOR) {
-            reachedNs = nowNs;
+            misdirectedSinceNs = nowNs;
+        } else if (nowNs - misdirectedSinceNs > timeoutNs / REDIRECTED_DIVISOR) {
+            misdirectedSinceNs = nowNs;
             askAny(members);
         }
     }

@@ -86,9 +86,9 @@ public enum FaultKind {
     /** One class of a site's traffic is blocked in one direction. */
     BLOCKED_TRAFFIC(Where.SITE, PartialFault::ofTraffic),
     /** Every write to a site's disk hangs. */
-    STALLED_DISK(Where.SITE, PartialFault::ofDisk, PartialFault.HALTED),
+    STALLED_DISK(Where.SITE, PartialFault::ofDisk, PartialFault.STALL_ERRORS),
     /** One thread of a site stops running. */
-    STALLED_THREAD(Where.SITE, PartialFault::ofThread, PartialFault.HALTED),
+    STALLED_THREAD(Where.SITE, PartialFault::ofThread, PartialFault.STALL_ERRORS),
     /** The standby's process is killed. */
     KILL_STANDBY(Where.SITE, KillStandbyFault::new),
     /** The standby and a member swap roles in a planned migration. */

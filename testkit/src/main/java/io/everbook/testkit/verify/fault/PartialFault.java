@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class PartialFault extends Fault {
     /** Matches Aeron's timeouts and lost connections in a stall, and the halt after one of more than 10 s. */
-    static final String HALTED =
+    static final String STALL_ERRORS =
         "ERROR .*(io\\.aeron\\.exceptions\\.\\w+|(Agent|Cluster)Termination)Exception.*"
         + "|ERROR .*(archive|publication) (is not connected|is closed|has been closed).*"
         + "|FATAL .* ended because of the error logged above.*";
