@@ -15,8 +15,8 @@ import java.util.function.Function;
  *
  * <p>Aeron Cluster's client is given all members, but uses only the first that it reaches. That member may be
  * partitioned or unhealthy and never respond. If the first attempt is slow, this class therefore starts a separate
- * attempt for every member in parallel. It uses the first connection and closes the other attempts. While all
- * attempts wait for a leader that does not listen, it asks again, because the members may since have elected another.
+ * attempt for every member in parallel. It uses the first connection and closes the other attempts. It asks again while
+ * it waits, because a request may have gone to a failed leader, or been dropped in an election.
  */
 final class LeaderSearch implements AutoCloseable {
     static final int NO_MEMBER = -1;
@@ -24,8 +24,8 @@ final class LeaderSearch implements AutoCloseable {
     private static final long ALONE_NS = 100_000_000L;
     /** Reaching a site takes one round trip. The response stream, the challenge and the commit take four more. */
     private static final int ROUND_TRIPS_TO_CONNECT = 5;
-    /** A leader that does not listen is awaited for this part of the timeout before the members are asked again. */
-    private static final int REDIRECTED_DIVISOR = 4;
+    /** How often a search asks again within its timeout, unless the sites are distant. */
+    private static final int REPEATS = 4;
     /** Enough for a leader that is 300 ms away. */
     private static final long FARTHEST_NS = 2_000_000_000L;
 
@@ -39,8 +39,11 @@ final class LeaderSearch implements AutoCloseable {
     private long aloneNs = ALONE_NS;
     private long repeatNs;
     private long unreachedNs;
-    /** When a site last listened to an attempt, or the members were last asked again. */
-    private long misdirectedSinceNs;
+    /** When the first site listened, or the search last asked again. */
+    private long repeatedNs;
+    /** The time that a connection to the first site that listened should take. */
+    private long connectingNs;
+    private int turn;
     private long timeoutNs;
     private long limitNs;
     private long reached;
@@ -100,7 +103,7 @@ final class LeaderSearch implements AutoCloseable {
         }
         if (timeoutNs > 0) {
             endIfLate();
-            repeatIfMisdirected();
+            repeatIfLate();
         }
         return null;
     }
@@ -163,13 +166,12 @@ final class LeaderSearch implements AutoCloseable {
         }
     }
 
-    private void repeatIfMisdirected() {
+    /** While a site listens in vain, the members are asked in turn, because Aeron might choose that site again. */
+    private void repeatIfLate() {
         final long nowNs = clock.nanoTime();
-        if (reached > 0 || !isAnyReached) {
-            misdirectedSinceNs = nowNs;
-        } else if (nowNs - misdirectedSinceNs > timeoutNs / REDIRECTED_DIVISOR) {
-            misdirectedSinceNs = nowNs;
-            askAny(members);
+        if (isAnyReached && nowNs - repeatedNs > Math.max(timeoutNs / REPEATS, reached > 0 ? connectingNs : 0)) {
+            repeatedNs = nowNs;
+            askAny(reached > 0 ? List.of(members.get(turn++ % members.size())) : members);
         }
     }
 
@@ -183,6 +185,8 @@ final class LeaderSearch implements AutoCloseable {
         reached = reachedNow;
         if (reachedNow > 0 && !isAnyReached) {
             isAnyReached = true;
+            repeatedNs = startNs + ageNs;
+            connectingNs = ROUND_TRIPS_TO_CONNECT * ageNs;
             // Redirections extend the limit, so a search that has reached a site needs a bound of its own.
             patienceNs = ageNs + 2 * timeoutNs;
         }

@@ -11,9 +11,12 @@ import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
 import io.aeron.cluster.codecs.SessionEventEncoder;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -35,80 +39,87 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 class LeaderSearchTest {
     private final CachedNanoClock clock = new CachedNanoClock();
     private final List<AeronCluster.AsyncConnect> attempts = new ArrayList<>();
+    private MediaDriver driver;
+    private Aeron aeron;
+    /** A site that listens, and responds only if the test does so for it. */
+    private Subscription site;
+
+    @BeforeEach
+    void start(@TempDir final Path directory) {
+        driver = MediaDriver.launch(new MediaDriver.Context().threadingMode(ThreadingMode.SHARED)
+            .aeronDirectoryName(directory.resolve("driver").toString()));
+        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+        site = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", AeronCluster.Configuration.ingressStreamId());
+    }
+
+    @AfterEach
+    void stop() {
+        CloseHelper.closeAll(aeron, driver);
+    }
 
     @Test
-    void shouldKeepItsAttemptsWhileNoSiteListens(@TempDir final Path directory) throws IOException {
+    void shouldKeepItsAttemptsWhileNoSiteListens() throws IOException {
         try (DatagramSocket silent = new DatagramSocket(new InetSocketAddress("127.0.0.1", 0));
-            MediaDriver driver = MediaDriver.launch(new MediaDriver.Context().threadingMode(ThreadingMode.SHARED)
-                .aeronDirectoryName(directory.resolve("driver").toString()));
-            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
-            LeaderSearch search = search(aeron, "127.0.0.1:" + silent.getLocalPort())) {
-            search.limit(SECONDS.toNanos(1));
+            LeaderSearch search = search("127.0.0.1:" + silent.getLocalPort())) {
             search.awaitSite(SECONDS.toNanos(8));
 
-            clock.update(SECONDS.toNanos(7));
-            assertThat(search.poll()).isNull();
-            assertThat(attempts).hasSize(1);
-
-            clock.update(SECONDS.toNanos(9));
-            assertThatThrownBy(search::poll).hasMessageContaining("no leader was found");
+            assertThat(attemptsAt(search, 7_000)).isOne();
+            assertThatThrownBy(() -> attemptsAt(search, 9_000)).hasMessageContaining("no leader was found");
         }
     }
 
     @Test
-    void shouldWaitFiveRoundTripsForADistantSite(@TempDir final Path directory) {
-        try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context().threadingMode(ThreadingMode.SHARED)
-            .aeronDirectoryName(directory.resolve("driver").toString()));
-            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
-            Subscription site = aeron.addSubscription(
-                "aeron:udp?endpoint=127.0.0.1:0", AeronCluster.Configuration.ingressStreamId());
-            LeaderSearch search = search(aeron, site.resolvedEndpoint())) {
-            search.limit(SECONDS.toNanos(1));
+    void shouldWaitFiveRoundTripsForADistantSite() {
+        try (LeaderSearch search = search(site.resolvedEndpoint())) {
             clock.update(MILLISECONDS.toNanos(300));
-            assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
-                while (!search.isAnyReached()) {
-                    search.poll();
-                }
-            });
+            pollUntil(search, search::isAnyReached);
 
-            clock.update(MILLISECONDS.toNanos(1_700));
-            assertThat(search.poll()).isNull();
-
-            clock.update(MILLISECONDS.toNanos(1_900));
-            assertThatThrownBy(search::poll).hasMessageContaining("no leader was found");
+            assertThat(attemptsAt(search, 1_700)).isOne();
+            assertThatThrownBy(() -> attemptsAt(search, 1_900)).hasMessageContaining("no leader was found");
         }
     }
 
     @Test
-    void shouldAskAgainAfterARedirectToALeaderThatDoesNotListen(@TempDir final Path directory) throws IOException {
+    void shouldAskAgainAfterARedirectToALeaderThatDoesNotListen() throws IOException {
         try (DatagramSocket paused = new DatagramSocket(new InetSocketAddress("127.0.0.1", 0));
-            MediaDriver driver = MediaDriver.launch(new MediaDriver.Context().threadingMode(ThreadingMode.SHARED)
-                .aeronDirectoryName(directory.resolve("driver").toString()));
-            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
-            Subscription follower = aeron.addSubscription(
-                "aeron:udp?endpoint=127.0.0.1:0", AeronCluster.Configuration.ingressStreamId());
-            LeaderSearch search = search(aeron, follower.resolvedEndpoint())) {
-            search.limit(SECONDS.toNanos(1));
+            LeaderSearch search = search(site.resolvedEndpoint())) {
             clock.update(MILLISECONDS.toNanos(100));
-            assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
-                while (!search.isAnyReached() || attempts.stream().anyMatch(LeaderSearch::hasReached)) {
-                    search.poll();
-                    follower.poll((buffer, offset, length, header) ->
-                        redirect(aeron, buffer, offset, "1=127.0.0.1:" + paused.getLocalPort()), 1);
-                }
+            pollUntil(search, () -> {
+                site.poll((buffer, offset, length, header) ->
+                    redirect(buffer, offset, "1=127.0.0.1:" + paused.getLocalPort()), 1);
+                return search.isAnyReached() && attempts.stream().noneMatch(LeaderSearch::hasReached);
             });
 
-            clock.update(MILLISECONDS.toNanos(340));
-            assertThat(search.poll()).isNull();
-            assertThat(attempts).hasSize(1);
-
-            clock.update(MILLISECONDS.toNanos(360));
-            assertThat(search.poll()).isNull();
-            assertThat(attempts).hasSize(2);
+            assertThat(attemptsAt(search, 340)).isOne();
+            assertThat(attemptsAt(search, 360)).isEqualTo(2);
         }
     }
 
-    private static void redirect(final Aeron aeron, final DirectBuffer buffer, final int offset, final String leader) {
+    @Test
+    void shouldAskAgainIfANearSiteListensButDoesNotRespond() {
+        try (LeaderSearch search = search(site.resolvedEndpoint())) {
+            pollUntil(search, search::isAnyReached);
+
+            final int spread = attemptsAt(search, 240);
+            assertThat(attemptsAt(search, 260)).isEqualTo(spread + 1);
+        }
+    }
+
+    private static void pollUntil(final LeaderSearch search, final BooleanSupplier condition) {
+        assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
+            while (!condition.getAsBoolean()) {
+                search.poll();
+            }
+        });
+    }
+
+    private int attemptsAt(final LeaderSearch search, final long ms) {
+        clock.update(MILLISECONDS.toNanos(ms));
+        assertThat(search.poll()).isNull();
+        return attempts.size();
+    }
+
+    private void redirect(final DirectBuffer buffer, final int offset, final String leader) {
         final SessionConnectRequestDecoder request =
             new SessionConnectRequestDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
         final UnsafeBuffer event = new UnsafeBuffer(new byte[256]);
@@ -120,12 +131,14 @@ class LeaderSearchTest {
         }
     }
 
-    private LeaderSearch search(final Aeron aeron, final String endpoint) {
+    private LeaderSearch search(final String endpoint) {
         final List<SiteAddress> sites = List.of(new SiteAddress(0, endpoint, endpoint));
-        return new LeaderSearch(sites, endpoints -> attempt(aeron, endpoints), clock, sites);
+        final LeaderSearch search = new LeaderSearch(sites, this::attempt, clock, sites);
+        search.limit(SECONDS.toNanos(1));
+        return search;
     }
 
-    private AeronCluster.AsyncConnect attempt(final Aeron aeron, final String endpoints) {
+    private AeronCluster.AsyncConnect attempt(final String endpoints) {
         attempts.add(AeronCluster.asyncConnect(new AeronCluster.Context().aeron(aeron)
             .ingressChannel(IngressStream.CHANNEL).ingressEndpoints(endpoints)
             .egressChannel("aeron:udp?endpoint=127.0.0.1:0").messageTimeoutNs(HOURS.toNanos(1))));
