@@ -100,7 +100,7 @@ final class LeaderMover {
 
     /** Starts a switchover on this site's own initiative. */
     boolean begin(final int target, final MoveCause cause) {
-        return session.move(cause.id(1 + ids.nextInt(Integer.MAX_VALUE)), target, LeaderMoves.BEGUN);
+        return session.moveAsLeader(cause.id(1 + ids.nextInt(Integer.MAX_VALUE)), target, LeaderMoves.BEGUN);
     }
 
     /** Returns the target of a request that is not yet decided, and otherwise -1. */
@@ -160,7 +160,7 @@ final class LeaderMover {
             return 0;
         }
         final MoveRefusal why = objection(peers);
-        if (why == null && session.move(seen.id(), seen.target(), LeaderMoves.BEGUN)) {
+        if (why == null && session.moveAsLeader(seen.id(), seen.target(), LeaderMoves.BEGUN)) {
             decided = seen.id();
             return 1;
         }
@@ -201,7 +201,7 @@ final class LeaderMover {
     private int drain(final long nowNs, final PeerViews peers) {
         note(state.read().sequence(), nowNs);
         if ((nowNs - quietNs >= QUIET_NS || nowNs - begunNs >= TIMEOUT_NS) && awaited(nowNs, peers) < 0
-            && session.move(seen.id(), seen.target(), LeaderMoves.ELECT)) {
+            && session.moveAsLeader(seen.id(), seen.target(), LeaderMoves.ELECT)) {
             electing = seen.id();
             return 1;
         }

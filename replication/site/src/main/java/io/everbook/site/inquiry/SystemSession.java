@@ -166,6 +166,16 @@ public final class SystemSession implements AutoCloseable {
         return send(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + LeaderMoveEncoder.BLOCK_LENGTH);
     }
 
+    /**
+     * Sends a step that only the leader may take. A deposed leader whose consensus thread is stalled still believes
+     * that it leads, but its connection has moved to its successor, which would carry out the step.
+     *
+     * @return whether it was sent, which it is only if the connection leads to this site.
+     */
+    public boolean moveAsLeader(final long moveId, final int target, final int step) {
+        return cluster != null && leader() == config.member() && move(moveId, target, step);
+    }
+
     /** Sends an encoded command, and returns whether it was sent. */
     public boolean send(final DirectBuffer command) {
         return send(command, 0, command.capacity());

@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.TestCluster;
+import io.everbook.site.service.LeaderMoves;
 import io.everbook.site.state.Roster;
 import io.everbook.testing.Suite;
 import io.everbook.testing.Timing;
@@ -46,6 +47,26 @@ class SystemSessionTest {
                 sites.await(() -> "a session", () -> poll(aeron, session, true));
 
                 timing.elapsedAtMost("a site's session with the new leader", LIMIT_MS);
+            }
+            sites.succeeded();
+        }
+    }
+
+    @Test
+    void shouldLetAFollowerRequestASwitchoverButNotBeginOne() {
+        try (TestCluster sites = new TestCluster("session")) {
+            sites.startAll();
+            final int follower = (sites.awaitLeader() + 1) % TestCluster.NAMES.size();
+            final SiteConfig config = SiteConfig.load(sites.writeConfig(follower));
+            try (MediaDriver driver = driver(sites);
+                Aeron aeron = Aeron.connect(new Aeron.Context()
+                    .aeronDirectoryName(driver.aeronDirectoryName()).useConductorAgentInvoker(true));
+                SystemSession session = new SystemSession(config, Roster.of(config), aeron)) {
+                sites.await(() -> "a sent request",
+                    () -> poll(aeron, session, true) && session.move(1, follower, LeaderMoves.ASKED));
+
+                assertThat(session.moveAsLeader(2, follower, LeaderMoves.BEGUN)).isFalse();
+                assertThat(session.moveAsLeader(2, follower, LeaderMoves.ELECT)).isFalse();
             }
             sites.succeeded();
         }
