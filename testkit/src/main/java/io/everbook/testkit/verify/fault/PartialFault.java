@@ -15,7 +15,7 @@ public final class PartialFault extends Fault {
     /** Matches Aeron's timeouts and lost connections in a stall, and the halt after one of more than 10 s. */
     static final String STALL_ERRORS =
         "ERROR .*(io\\.aeron\\.exceptions\\.\\w+|(Agent|Cluster)Termination)Exception.*"
-        + "|ERROR .*(archive|publication) (is not connected|is closed|has been closed).*"
+        + "|ERROR .*(not connected|is closed|connection to the archive).*"
         + "|FATAL .* ended because of the error logged above.*";
     /** Longer than a stream survives without packets, so that the member must catch up afterwards. */
     private static final long LAG_NS = TimeUnit.MILLISECONDS.toNanos(700);
