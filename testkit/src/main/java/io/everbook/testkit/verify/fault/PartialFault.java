@@ -1,6 +1,7 @@
 package io.everbook.testkit.verify.fault;
 
 import io.aeron.cluster.ElectionState;
+import io.everbook.site.aeron.AeronTexts;
 import io.everbook.testkit.process.SiteProcess;
 
 import java.util.List;
@@ -12,10 +13,13 @@ import java.util.concurrent.TimeUnit;
  * service manager would do. The fault is over when every member applies new records.
  */
 public final class PartialFault extends Fault {
-    /** Matches Aeron's timeouts and lost connections in a stall, and the halt after one of more than 10 s. */
+    /**
+     * Matches the errors of a stalled site. Which of Aeron's calls fail depends on timing, so any exception of Aeron's
+     * is expected, unless it reports a damaged log. The site halts if the stall outlasts Aeron's timeouts of 10 s.
+     */
     static final String STALL_ERRORS =
-        "ERROR .*(io\\.aeron\\.exceptions\\.\\w+|(Agent|Cluster)Termination)Exception.*"
-        + "|ERROR .*(not connected|is closed|connection to the archive).*"
+        "ERROR (?!.*(" + String.join("|", AeronTexts.DAMAGED) + "|" + AeronTexts.LOG_GAP + "))"
+        + ".*(io\\.aeron\\.[\\w.]+(Exception|Event)|AgentTerminationException).*"
         + "|FATAL .* ended because of the error logged above.*";
     /** Longer than a stream survives without packets, so that the member must catch up afterwards. */
     private static final long LAG_NS = TimeUnit.MILLISECONDS.toNanos(700);

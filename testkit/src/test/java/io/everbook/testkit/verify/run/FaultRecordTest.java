@@ -24,13 +24,13 @@ class FaultRecordTest {
     }
 
     @Test
-    void shouldExplainAeronsTimeoutsAndLostConnectionsAtAStalledSiteButNoOtherError() {
+    void shouldExplainAeronsErrorsAtAStalledSiteButNeitherDamageNorOtherErrors() {
         assertThat(List.of(
             "ERROR inquiry agent: io.aeron.exceptions.TimeoutException: ERROR - Archive connect timeout",
             "ERROR driver: io.aeron.exceptions.ControlProtocolException: ERROR - unknown subscription: 6921",
             "ERROR service container: io.aeron.exceptions.AeronException: ERROR - Aeron client is terminating",
             "ERROR io.aeron.archive.client.ArchiveException: ERROR - response channel from archive is not connected",
-            "ERROR consensus module: ArchiveException: ERROR - connection to the archive is no longer available"))
+            "ERROR io.aeron.archive.client.ArchiveException: ERROR - failed to send get stop position request"))
             .allMatch(FaultKind.STALLED_THREAD::explains);
         assertThat(List.of(
             "ERROR watch: java.lang.NullPointerException",
