@@ -65,6 +65,7 @@ enum InjectedBug {
     List<String> options() {
         return switch (this) {
             case TIME_NOT_CLAMPED -> List.of("--scenario", Scenario.CLOCK_STEPS.label());
+            case STALE_LEADER -> List.of("--scenario", Scenario.STALE_SITE.label());
             case NO_GENERATION_CHECK, PROMOTION_BELOW, LOSS_KEPT_SILENT ->
                 List.of("--scenario", Scenario.SUPERSEDED.label());
             default -> List.of();
