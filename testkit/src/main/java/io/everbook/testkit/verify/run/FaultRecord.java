@@ -17,6 +17,7 @@ public final class FaultRecord {
     private final int inFlight;
     private final boolean overlapping;
     private final LogWindow window;
+    private boolean takesQuorum;
     private long liftedNs = UNSET;
     private long overNs = UNSET;
     private long gapNs;
@@ -36,6 +37,12 @@ public final class FaultRecord {
         this.inFlight = inFlight;
         this.overlapping = overlapping;
         this.window = window;
+        this.takesQuorum = kind.takesQuorum();
+    }
+
+    /** Records that a script has stopped another member, so that there is no quorum while this fault is active. */
+    public void quorumRemoved() {
+        takesQuorum = true;
     }
 
     /**
@@ -122,7 +129,7 @@ public final class FaultRecord {
      */
     public long boundNs(final long boundMs) {
         final long heldNs = liftedNs == UNSET ? 0 : liftedNs - struckNs;
-        return TimeUnit.MILLISECONDS.toNanos(boundMs) + (kind.takesQuorum() ? heldNs + START_NS : 0);
+        return TimeUnit.MILLISECONDS.toNanos(boundMs) + (takesQuorum ? heldNs + START_NS : 0);
     }
 
     /**
@@ -131,7 +138,7 @@ public final class FaultRecord {
      * @param other a completed fault.
      */
     public boolean silences(final FaultRecord other) {
-        return kind.takesQuorum() && struckNs - other.overNs < 0 && (overNs == UNSET || other.struckNs - overNs < 0);
+        return takesQuorum && struckNs - other.overNs < 0 && (overNs == UNSET || other.struckNs - overNs < 0);
     }
 
     Map<String, Object> json(final long originNs) {

@@ -38,6 +38,7 @@ final class RestartAfterLostBallots implements RunScript {
         final SiteProcess other =
             targets.sites().stream().filter(site -> site != leader && site != mute).findAny().orElseThrow();
         targets.kill(other);
+        struck.record().quorumRemoved();
         context.steady(BALLOTS_MS);
         operator.start(List.of(other));
         struck.recover();

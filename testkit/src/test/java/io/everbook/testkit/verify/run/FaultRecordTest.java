@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class FaultRecordTest {
@@ -21,6 +22,16 @@ class FaultRecordTest {
         assertThat(killed.silences(delayed)).isTrue();
         assertThat(killed.silences(later)).isFalse();
         assertThat(delayed.silences(killed)).isFalse();
+    }
+
+    @Test
+    void shouldExtendItsBoundOnlyAfterAScriptHasRemovedTheQuorum() {
+        final FaultRecord blocked = strike(FaultKind.BLOCKED_TRAFFIC);
+        blocked.lifted(blocked.struckNs() + SECONDS.toNanos(8));
+        assertThat(blocked.boundNs(1_000)).isEqualTo(SECONDS.toNanos(1));
+
+        blocked.quorumRemoved();
+        assertThat(blocked.boundNs(1_000)).isEqualTo(SECONDS.toNanos(1 + 8 + 15));
     }
 
     @Test
