@@ -26,11 +26,10 @@ final class ServiceRule {
     private static final long JOINING_NS = TimeUnit.MILLISECONDS.toNanos(1_100);
     /** The same for a process that has just started. */
     private static final long STARTING_NS = TimeUnit.SECONDS.toNanos(4);
-    /**
-     * With a ballot's three round trips, this outlasts a peer's status of a client that has just ended. It does not
-     * grow with the pauses, because a client gives up its connection after 2 s.
-     */
+    /** With a ballot's three round trips, this outlasts a peer's status of a client that has just ended. */
     private static final long CUT_OFF_NS = TimeUnit.MILLISECONDS.toNanos(230);
+    /** Pauses delay the clients' echoes as they do heartbeats, but a client gives up its connection after 2 s. */
+    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(800);
     private static final long LONGEST_EXCUSE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long FIRST_ASIDE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int MOST_DOUBLINGS = 6;
@@ -92,7 +91,7 @@ final class ServiceRule {
         hasFailed &= leads;
         isOut = !leads;
         return !hasFailed && (waitedNs > timeoutNs(timers.serviceTimeoutNs(), timers)
-            || cutOffNs > timeoutNs(CUT_OFF_NS + timers.electionTimeoutNs(), timers)) && fail();
+            || cutOffNs > timeoutNs(cutOffTimeoutNs(timers), timers)) && fail();
     }
 
     /** For how long the member has owed service, whatever the excuse. */
@@ -113,6 +112,11 @@ final class ServiceRule {
     /** Whether the member has decided to step aside, and its followers may not have noticed yet. */
     boolean isSteppingAside(final SiteTimers timers) {
         return hasFailed || isOut && sinceFailureNs < timers.heartbeatTimeoutNs();
+    }
+
+    private static long cutOffTimeoutNs(final SiteTimers timers) {
+        return Math.max(
+            CUT_OFF_NS + timers.electionTimeoutNs(), Math.min(timers.heartbeatTimeoutNs(), LONGEST_PAUSE_NS));
     }
 
     private long timeoutNs(final long usualNs, final SiteTimers timers) {

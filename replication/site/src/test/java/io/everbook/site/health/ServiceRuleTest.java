@@ -61,10 +61,19 @@ class ServiceRuleTest {
     }
 
     @Test
+    void shouldAllowItsClientsThePausesThatItAllowsTheMembers() {
+        timers = TIMERS.widened(3);
+
+        assertThat(failsAfterMs(CUT_OFF, 600)).isEqualTo(NEVER);
+        assertThat(failsAfterMs(IDLE, 1)).isEqualTo(NEVER);
+        assertThat(failsAfterMs(CUT_OFF, 5_000)).isEqualTo(601);
+    }
+
+    @Test
     void shouldStepAsideBeforeItsClientsGiveUpEvenWithTheLongestTimeouts() {
         timers = TIMERS.widened(5);
 
-        assertThat(failsAfterMs(CUT_OFF, 5_000)).isEqualTo(331);
+        assertThat(failsAfterMs(CUT_OFF, 5_000)).isEqualTo(801);
         assertThat(rule.isCutOff()).isTrue();
     }
 
