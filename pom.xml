@@ -455,7 +455,7 @@
               <version>${pitest-junit5.version}</version>
             </dependency>
           </dependencies>
-          <!-- `.ci/nightly mutation` runs the executions `engine` (matching-engine/engine) and `failover` (testkit). -->
+          <!-- `.ci/nightly` runs the executions `books` and `rules` (matching-engine/engine) and `failover` (testkit). -->
           <configuration>
             <skip>true</skip>
             <jvmArgs>

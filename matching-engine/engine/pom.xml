@@ -95,13 +95,47 @@
       <plugin>
         <groupId>org.pitest</groupId>
         <artifactId>pitest-maven</artifactId>
+        <configuration>
+          <targetTests>
+            <param>io.everbook.engine.*Test</param>
+          </targetTests>
+          <!-- Each survivor runs all the tests that cover it, so slow tests that cover everything stay out. -->
+          <excludedTestClasses>
+            <param>io.everbook.engine.*.Hostile*Test</param>
+            <param>io.everbook.engine.OrderLookupCostTest</param>
+            <param>io.everbook.engine.Wallet*Test</param>
+            <param>io.everbook.engine.KeysTest</param>
+            <param>io.everbook.engine.AccessReplayTest</param>
+            <param>io.everbook.engine.reference.CustodyBoundsTest</param>
+            <param>io.everbook.engine.rules.RuleTest</param>
+            <param>io.everbook.engine.rules.InjectedBugsTest</param>
+            <param>io.everbook.engine.reference.ReplicaTest</param>
+            <param>io.everbook.engine.reference.ShrinkerTest</param>
+            <param>io.everbook.engine.reference.LedgerTest</param>
+            <param>io.everbook.engine.fuzz.*</param>
+            <param>io.everbook.engine.EngineArchitectureTest</param>
+            <param>io.everbook.engine.RightsTest</param>
+            <param>io.everbook.engine.*AllocationTest</param>
+            <param>io.everbook.engine.MalformedCommandTest</param>
+            <param>io.everbook.engine.ChangedBytesTest</param>
+            <param>io.everbook.engine.SnapshotDamageTest</param>
+          </excludedTestClasses>
+        </configuration>
         <executions>
           <execution>
-            <id>engine</id>
+            <id>books</id>
             <configuration>
               <skip>false</skip>
               <targetClasses>
                 <param>io.everbook.engine.book.*</param>
+              </targetClasses>
+            </configuration>
+          </execution>
+          <execution>
+            <id>rules</id>
+            <configuration>
+              <skip>false</skip>
+              <targetClasses>
                 <param>io.everbook.engine.match.*</param>
                 <param>io.everbook.engine.risk.*</param>
                 <param>io.everbook.engine.phase.Auctions</param>
@@ -113,30 +147,6 @@
                 <param>io.everbook.engine.admin.AssetUnits*</param>
                 <param>io.everbook.engine.session.ClientIdWindow</param>
               </targetClasses>
-              <targetTests>
-                <param>io.everbook.engine.*Test</param>
-              </targetTests>
-              <!-- Each survivor runs all the tests that cover it, so slow tests that cover everything stay out. -->
-              <excludedTestClasses>
-                <param>io.everbook.engine.*.Hostile*Test</param>
-                <param>io.everbook.engine.OrderLookupCostTest</param>
-                <param>io.everbook.engine.Wallet*Test</param>
-                <param>io.everbook.engine.KeysTest</param>
-                <param>io.everbook.engine.AccessReplayTest</param>
-                <param>io.everbook.engine.reference.CustodyBoundsTest</param>
-                <param>io.everbook.engine.rules.RuleTest</param>
-                <param>io.everbook.engine.rules.InjectedBugsTest</param>
-                <param>io.everbook.engine.reference.ReplicaTest</param>
-                <param>io.everbook.engine.reference.ShrinkerTest</param>
-                <param>io.everbook.engine.reference.LedgerTest</param>
-                <param>io.everbook.engine.fuzz.*</param>
-                <param>io.everbook.engine.EngineArchitectureTest</param>
-                <param>io.everbook.engine.RightsTest</param>
-                <param>io.everbook.engine.*AllocationTest</param>
-                <param>io.everbook.engine.MalformedCommandTest</param>
-                <param>io.everbook.engine.ChangedBytesTest</param>
-                <param>io.everbook.engine.SnapshotDamageTest</param>
-              </excludedTestClasses>
             </configuration>
           </execution>
         </executions>
