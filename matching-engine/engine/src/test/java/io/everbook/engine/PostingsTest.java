@@ -85,6 +85,15 @@ class PostingsTest {
             .containsExactly("CORRECTION 5/2 -3", "CORRECTION CORRECTIONS 0/2 3");
     }
 
+    /** Without a recorder, the engine settles such a trade on a faster path. */
+    @Test
+    void shouldPostATradeBetweenBalancesThatAlreadyExist() {
+        market(EngineConfig.builder().spotRisk().logicVersion(MatchingEngine.LOGIC_VERSION));
+        final List<String> first = trade();
+
+        assertThat(trade()).hasSize(6).isEqualTo(first);
+    }
+
     @Test
     void shouldLeaveOutATradeThatWasRolledBackButKeepThePolicysOwnChanges() {
         market(EngineConfig.builder().risk("failing", FailsForSellers::new).logicVersion(7));

@@ -12,6 +12,7 @@ import io.everbook.api.MassQuote;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.OrderLeg;
+import io.everbook.engine.risk.SpotRisk;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SelfTradePrevention;
@@ -109,6 +110,12 @@ class SpotRiskTest {
         assertThat(rig.send(OPERATOR, adjust.deposit(0)).get(0)).endsWith("INVALID_FIELD");
         assertThat(rig.send(OPERATOR, adjust.asset(0).deposit(1)).get(0)).endsWith("INVALID_FIELD");
         assertThat(rig.send(103, adjust.account(0).asset(QUOTE).deposit(1)).get(0)).endsWith("NOT_AUTHORISED");
+    }
+
+    @Test
+    void shouldAddTheFeesToABuyersCostWithoutOverflow() {
+        assertThat(SpotRisk.cost(10, 11)).isEqualTo(21);
+        assertThat(SpotRisk.cost(Long.MAX_VALUE - 1, 2)).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test

@@ -23,6 +23,7 @@ class BalanceTableTest {
         final BalanceTable copy = new BalanceTable();
         copy.read(words.iterator()::next);
         assertFilled(copy);
+        assertThat(copy.count()).isEqualTo(3 * ACCOUNTS);
     }
 
     @Test

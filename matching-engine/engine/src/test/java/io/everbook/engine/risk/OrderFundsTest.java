@@ -3,6 +3,8 @@ package io.everbook.engine.risk;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderSlab;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,6 +27,16 @@ class OrderFundsTest {
             assertThat(funds.get(5, word)).isEqualTo(50 + word);
             assertThat(funds.get(1_000, word)).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {BalanceTable.NO_ROW, 0, 5, Integer.MAX_VALUE})
+    void shouldKeepTheReservedAssetAndTheRowOfItsBalanceApart(final int balanceRow) {
+        funds.enter(3, 0);
+        funds.asset(3, Integer.MAX_VALUE, balanceRow);
+
+        assertThat(OrderFunds.asset(slab.row(3))).isEqualTo(Integer.MAX_VALUE);
+        assertThat(OrderFunds.balanceRow(slab.row(3))).isEqualTo(balanceRow);
     }
 
     @Test

@@ -30,4 +30,12 @@ class ProportionalFeesTest {
         assertThat(new ProportionalFees().due(1_000_000, Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
         assertThat(new ProportionalFees().due(-1_000_000, Long.MAX_VALUE)).isEqualTo(-Long.MAX_VALUE);
     }
+
+    @Test
+    void shouldBeExactWhereTheProductOfRateAndNotionalBeginsToOverflow() {
+        for (int bits = 0; bits < Long.SIZE - 1; bits++) {
+            assertThat(ProportionalFees.of(999_999, 1L << bits)).isEqualTo(exact(999_999, 1L << bits));
+        }
+        assertThat(ProportionalFees.of(Integer.MAX_VALUE, 1L << 40)).isEqualTo(exact(Integer.MAX_VALUE, 1L << 40));
+    }
 }

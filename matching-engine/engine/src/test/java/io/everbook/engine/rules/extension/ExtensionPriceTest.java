@@ -6,6 +6,8 @@ import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -69,6 +71,35 @@ class ExtensionPriceTest extends ExtensionFixture {
         call(() -> host.setPrices(FUTURE, 100, 100));
         seen.addAll(triggered());
         assertThat(seen).containsExactly("10 100");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MARK", "INDEX"})
+    @Rule("WRK-4")
+    void shouldTestItsStopsWithoutANewPriceWhenTradingResumes(final StopTrigger trigger) {
+        call(() -> host.setPrices(FUTURE, 50, 50));
+        accept(CAROL, stop(10).triggerOn(trigger));
+        accept(state(InstrumentState.CANCEL_ONLY));
+        assertThat(engine().nextDueNs()).isEqualTo(Long.MAX_VALUE);
+        call(() -> host.setPrices(FUTURE, 100, 100));
+
+        accept(state(InstrumentState.CONTINUOUS));
+        assertThat(engine().nextDueNs()).isLessThanOrEqualTo(engine().timeNs());
+        advanceTo(engine().timeNs());
+
+        assertThat(triggered()).containsExactly("10 100");
+    }
+
+    @Test
+    @Rule("WRK-4")
+    void shouldScheduleNoTestWhenTradingResumesWithoutStopsOnItsPrices() {
+        call(() -> host.setPrices(FUTURE, 50, 50));
+        accept(CAROL, stop(10));
+        accept(state(InstrumentState.CANCEL_ONLY));
+
+        accept(state(InstrumentState.CONTINUOUS));
+
+        assertThat(engine().nextDueNs()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
