@@ -137,7 +137,10 @@ async function hostileText() {
 try {
   await page.goto(url);
   const steps = leader ? [book, layout, smoothness, failover, keyboardAndPhone, largerLayouts, hostileText] : [layout];
-  for (const step of steps) await step();
+  for (const step of steps) {
+    console.error(`${step.name} begins at ${Math.round(process.uptime())} s`);
+    await step();
+  }
   assert.deepEqual(errors, []);
 } catch (error) {
   await shoot('failed');

@@ -38,6 +38,8 @@ class OperatorViewsTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix");
     private static final long TIMEOUT_MS = 120_000;
+    /** Each wait in the browser has its own timeout, so this one must exceed the sum of all steps on a slow machine. */
+    private static final long BROWSER_TIMEOUT_MS = 600_000;
 
     private static Workspace workspace;
     private static Rig rig;
@@ -92,7 +94,7 @@ class OperatorViewsTest {
         try (ChildProcess node = ChildProcess.start("browser", List.of("node", place.resolve("page.mjs").toString(),
             "http://127.0.0.1:" + console.port() + "/", place.toString(), leader.name()), place,
             line -> deeds.getOrDefault(line, () -> { }).run())) {
-            assertThat(node.awaitExit(TIMEOUT_MS) && node.exitCode() == 0)
+            assertThat(node.awaitExit(BROWSER_TIMEOUT_MS) && node.exitCode() == 0)
                 .as(Files.readString(place.resolve("browser.err"))).isTrue();
         } finally {
             if (!leader.isAlive()) {
