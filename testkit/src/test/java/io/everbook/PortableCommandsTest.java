@@ -55,6 +55,7 @@ class PortableCommandsTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldLoseNothingInTheDemoWithEveryFallback() throws IOException {
         final StringBuffer output = new StringBuffer();
         try (ChildProcess demo = start(PORTABLE, new JavaCommand(), output, "demo", "--json", "--kills", "1",

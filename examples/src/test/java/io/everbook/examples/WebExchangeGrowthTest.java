@@ -86,6 +86,7 @@ class WebExchangeGrowthTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldGrowANewExchange() throws IOException {
         growAndPrintLogsOnFailure();
     }

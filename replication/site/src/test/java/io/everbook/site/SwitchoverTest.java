@@ -55,6 +55,7 @@ class SwitchoverTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldHandOverWhenTheLeaderPausesAgainAndAgain() {
         try (TestCluster sites = new TestCluster("gray").set("gray.pauseMs", "50")) {
             sites.startAll();

@@ -70,6 +70,7 @@ class LostDiskTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldVoteOnlyWhereALeaderAnswersUntilItHasCaughtUp() throws IOException {
         try (TestCluster sites = new TestCluster("votes")) {
             startAndDefine(sites);

@@ -86,6 +86,7 @@ class OperatorViewsTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldShowAFailoverInABrowser() throws IOException {
         Tools.assumeInstalled("node", "npm", "chromium");
         final SiteProcess leader = rig.leader();

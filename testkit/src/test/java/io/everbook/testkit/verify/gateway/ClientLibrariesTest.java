@@ -83,6 +83,7 @@ class ClientLibrariesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Ed25519", "HMAC"})
+    @Tag(Suite.SLOW)
     void shouldServeEverySpotCallOfTheNodeLibraries(final String signature) throws IOException {
         Tools.assumeInstalled("node", "npm");
         final Path scripts = NodeLibraries.install();
@@ -102,6 +103,7 @@ class ClientLibrariesTest {
 
     /** With an empty hosts file, the JVM resolves no name. */
     @Test
+    @Tag(Suite.SLOW)
     void shouldLetXChangeTrade() throws IOException {
         assertThat(run(java().flag("-Djdk.net.hosts.file=" + Files.createFile(directory.resolve("hosts")))
             .of(XChangeTrader.class.getName(), port, keys))).contains("DONE");

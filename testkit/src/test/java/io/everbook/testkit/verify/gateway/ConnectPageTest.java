@@ -67,6 +67,7 @@ class ConnectPageTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldServeCcxtOverAFailover() throws IOException {
         Tools.assumeInstalled("node", "npm");
         final Workspace workspace = new Workspace("ccxt", directory.resolve("providers"));

@@ -114,6 +114,7 @@ class SweepOnSitesTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldFinishTheSweepUnderANewLeaderWhenTheLeaderIsKilledInTheMiddle() {
         final SiteProcess leader = providers.rig().leader();
 
