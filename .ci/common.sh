@@ -5,6 +5,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 data=${EVERBOOK_DATA:-$PWD/../shared/data}
 released_jar=${EVERBOOK_RELEASED:-$PWD/../shared/released/0c799e4/everbook.jar}
+releases=$(dirname "$(dirname "$released_jar")")
+built_jar=replication/target/everbook.jar
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 passed=0
@@ -41,6 +43,14 @@ check_with() {
     else
         skip "$1" "$file is missing"
     fi
+}
+
+# Checks this build against the data, the programs and the gateways of the releases with the given jars.
+check_releases() {
+    local script=$releases/check.sh commits
+    mapfile -t commits < <(dirname "$@" | sed 's,.*/,,')
+    check_with "$script" "the data and programs of ${commits[*]}" "$script" "$built_jar" "${commits[@]}"
+    check_with "$script" "the gateway's responses against those of ${commits[*]}" .ci/wire/run "$built_jar" "$@"
 }
 
 finish() {

@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [full17, full25, simulation, scenarios, planted, faults, matrix, failover, journal, engine, gateway, history, scale, demo, mutation-books, mutation-rules, mutation-failover, arm, bots, deploy, upgrade]
+        part: [full17, full25, simulation, scenarios, planted, faults, matrix, failover, journal, engine, gateway, history, scale, demo, mutation-books, mutation-rules, mutation-failover, arm, bots, deploy, releases, upgrade]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4

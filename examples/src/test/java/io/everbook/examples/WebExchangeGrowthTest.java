@@ -49,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * instance is killed at each stage. The instances a and b share a database, and c has one of its own.
  */
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 @Timeout(400)
 class WebExchangeGrowthTest {
     private static final int CUSTOMERS = 4;
@@ -86,12 +87,10 @@ class WebExchangeGrowthTest {
     }
 
     @Test
-    @Tag(Suite.SLOW)
     void shouldGrowANewExchange() throws IOException {
         growAndPrintLogsOnFailure();
     }
 
-    @Tag(Suite.SLOW)
     @ParameterizedTest
     @ValueSource(strings = {"47fd193", "e0f4ec1", "3d74e7a", "0c799e4"})
     void shouldGrowTheExchangeOfARelease(final String release) throws Exception {

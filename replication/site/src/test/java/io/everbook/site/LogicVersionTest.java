@@ -72,6 +72,7 @@ class LogicVersionTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldOpenANewExchangeAtTheNewestVersionOnceEveryMemberHasJoined() {
         try (TestCluster sites = new TestCluster("initial")) {
             // The test client does not resend, so a pause must not cause an election.

@@ -30,6 +30,7 @@ class PolicyOnSitesTest {
     private long traderNumber = 1;
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldChangeThePolicyOnceEverySiteHasIt() {
         try (TestCluster sites = new TestCluster("policies")) {
             TestFlow.ALL.forEach(site -> sites.start(site, WITHOUT));

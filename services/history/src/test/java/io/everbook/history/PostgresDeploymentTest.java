@@ -132,6 +132,7 @@ class PostgresDeploymentTest extends WriterFixture {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldPassOverAHostThatDoesNotRespond() throws IOException, SQLException {
         try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             url += "&sslmode=disable";

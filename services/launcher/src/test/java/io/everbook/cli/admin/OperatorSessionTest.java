@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class OperatorSessionTest {
     private static final int ICEBERGS = 100;
 

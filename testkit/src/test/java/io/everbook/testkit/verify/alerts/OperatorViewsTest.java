@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** What an operator sees of three real sites under order flow: the commands' tables, and the page in a browser. */
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class OperatorViewsTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix");
@@ -86,7 +87,6 @@ class OperatorViewsTest {
     }
 
     @Test
-    @Tag(Suite.SLOW)
     void shouldShowAFailoverInABrowser() throws IOException {
         Tools.assumeInstalled("node", "npm", "chromium");
         final SiteProcess leader = rig.leader();

@@ -35,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs unmodified Binance client libraries against {@code everbook serve}. They can connect to nothing else. */
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class ClientLibrariesTest {
     private static final long TIMEOUT_MS = 240_000;
 
@@ -83,7 +84,6 @@ class ClientLibrariesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Ed25519", "HMAC"})
-    @Tag(Suite.SLOW)
     void shouldServeEverySpotCallOfTheNodeLibraries(final String signature) throws IOException {
         Tools.assumeInstalled("node", "npm");
         final Path scripts = NodeLibraries.install();
@@ -103,7 +103,6 @@ class ClientLibrariesTest {
 
     /** With an empty hosts file, the JVM resolves no name. */
     @Test
-    @Tag(Suite.SLOW)
     void shouldLetXChangeTrade() throws IOException {
         assertThat(run(java().flag("-Djdk.net.hosts.file=" + Files.createFile(directory.resolve("hosts")))
             .of(XChangeTrader.class.getName(), port, keys))).contains("DONE");

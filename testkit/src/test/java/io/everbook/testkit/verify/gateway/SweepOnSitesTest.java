@@ -114,7 +114,6 @@ class SweepOnSitesTest {
     }
 
     @Test
-    @Tag(Suite.SLOW)
     void shouldFinishTheSweepUnderANewLeaderWhenTheLeaderIsKilledInTheMiddle() {
         final SiteProcess leader = providers.rig().leader();
 
