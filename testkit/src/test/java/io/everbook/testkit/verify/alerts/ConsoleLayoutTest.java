@@ -27,7 +27,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ConsoleLayoutTest {
     private static final List<String> MEMBERS =
         List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "gcp-osaka", "oracle-seoul");
-    private static final long TIMEOUT_MS = 120_000;
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
@@ -42,7 +41,7 @@ class ConsoleLayoutTest {
             sites.start();
             try (ChildProcess node = ChildProcess.start("browser", List.of("node", place.resolve("page.mjs").toString(),
                 "http://127.0.0.1:" + console.port() + "/", place.toString()), place, line -> { })) {
-                assertThat(node.awaitExit(TIMEOUT_MS) && node.exitCode() == 0)
+                assertThat(node.awaitExit(OperatorViewsTest.BROWSER_TIMEOUT_MS) && node.exitCode() == 0)
                     .as(Files.readString(place.resolve("browser.err"))).isTrue();
             }
         } finally {

@@ -36,11 +36,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag(Suite.SYSTEM)
 @Tag(Suite.SLOW)
 class OperatorViewsTest {
+    /** The deadline for the whole browser script, even on a slow machine. Each wait in it has a shorter timeout. */
+    static final long BROWSER_TIMEOUT_MS = 600_000;
+
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix");
     private static final long TIMEOUT_MS = 120_000;
-    /** Each wait in the browser has its own timeout, so this one must exceed the sum of all steps on a slow machine. */
-    private static final long BROWSER_TIMEOUT_MS = 600_000;
 
     private static Workspace workspace;
     private static Rig rig;
