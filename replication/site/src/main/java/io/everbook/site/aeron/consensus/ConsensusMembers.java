@@ -227,6 +227,16 @@ public final class ConsensusMembers {
         return all.length > 0 ? AeronField.LAST_LEADER_UPDATE_NS.getLong(agent) : 0;
     }
 
+    /** Keeps a copy of the leader's log from timing out before the given time, unless that leader falls silent. */
+    void awaitCopy(final long untilNs) {
+        final Object election = all.length == 0 ? null : election();
+        final Object copy = election == null ? null : AeronField.ELECTION_COPY.get(election);
+        if (copy != null) {
+            final long deadlineNs = Math.min(untilNs, AeronField.ELECTION_LEADER_DEADLINE_NS.getLong(election));
+            AeronField.COPY_DEADLINE_NS.setLong(copy, Math.max(deadlineNs, AeronField.COPY_DEADLINE_NS.getLong(copy)));
+        }
+    }
+
     /** Sets the heartbeat timeout. The module uses its own copy of the value in its context. */
     void setHeartbeatTimeout(final long nanoseconds) {
         if (all.length > 0) {

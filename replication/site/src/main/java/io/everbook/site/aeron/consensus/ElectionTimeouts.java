@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
  * <li>Once votes are cast, the heartbeat timeout is tripled, but extended by at most a second or two ballots, because
  * abandoning the join of a leader's log restarts the election. This does not apply to a member that catches up with an
  * established leader.
+ * <li>A copy of earlier terms gets longer to begin, as long as the leader sends heartbeats. The archives need many
+ * round trips to connect, and each retry would repeat them all.
  * <li>Until the first commit of a term, the members wait even longer for each other. A member sends nothing while its
  * service applies the earlier records, and another election would repeat that wait. A leader that cannot serve steps
  * aside before then.
@@ -33,6 +35,8 @@ final class ElectionTimeouts {
     private static final long LEADERS_FIRST_COMMIT_NS = TimeUnit.SECONDS.toNanos(5);
     /** Just above the time that a new leader allows itself, because a follower that waits withholds its vote. */
     private static final long FOLLOWERS_FIRST_COMMIT_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
+    /** Below the archive's connect timeout of 5 s, which it reports as an error. */
+    private static final long COPY_START_NS = TimeUnit.SECONDS.toNanos(4);
     private static final int STARTING = 10;
     /** The start-up period, during which the timeouts do not adapt either. */
     private static final long SETTLING_NS = ElectionSupervisor.WARMING_UP_NS;
@@ -49,6 +53,7 @@ final class ElectionTimeouts {
     private long snapshotPosition = -1;
     private long termPosition = -1;
     private long firstCommitNs;
+    private long beforeCopyNs;
     private boolean hasLostLeader;
     private int lostBallots;
 
@@ -121,6 +126,11 @@ final class ElectionTimeouts {
             && context.commitPositionCounter().getPlain() <= termPosition;
         members.setHeartbeatTimeout(Math.max(silenceNs, isNewTerm ? firstCommitNs : 0));
         context.leaderHeartbeatTimeoutNs(leaderless ? 0 : silenceNs).electionTimeoutNs(ballotNs(state, silenceNs));
+        if (state != ElectionState.FOLLOWER_LOG_REPLICATION.code()) {
+            beforeCopyNs = nowNs;
+        } else if (!isLeaderLost) {
+            members.awaitCopy(beforeCopyNs + COPY_START_NS);
+        }
     }
 
     private long silenceNs(final long state, final long nowNs) {

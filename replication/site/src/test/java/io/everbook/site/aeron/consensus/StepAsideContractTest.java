@@ -129,6 +129,27 @@ class StepAsideContractTest {
         cluster.await(ElectionState.CANVASS);
     }
 
+    /** Member 1 has no archive, so the copy of its earlier term never begins. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag(Suite.SLOW)
+    void shouldWaitForACopyToBeginOnlyWhileItsLeaderSendsHeartbeats(final boolean isHeard) {
+        cluster = new ScriptedCluster(directory, true, Map.of("heartbeatTimeout", 50L, "canvassTimeout", 100L));
+        final long startNs = System.nanoTime();
+        cluster.announce(1, -1, 1_024, 1_024);
+        cluster.await(ElectionState.FOLLOWER_LOG_REPLICATION);
+
+        cluster.await("the end of the copy", () -> {
+            if (isHeard) {
+                cluster.commit(1, 1_024);
+            }
+            return cluster.state() != ElectionState.FOLLOWER_LOG_REPLICATION;
+        });
+
+        final long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        assertThat(waitedMs > 3_500).as("waited %d ms; the heartbeat timeout is 1,500 ms", waitedMs).isEqualTo(isHeard);
+    }
+
     @Test
     @Tag(Suite.SLOW)
     void shouldWinAgainstARefusalOnlyAfterThreeLostBallots() {
