@@ -53,4 +53,19 @@ class InstrumentTest {
         ownership.apply(SpecialTerms.ON_INDEX);
         assertThat(ownership.isUpToDate()).isTrue();
     }
+
+    @Test
+    void shouldForgetTheSettingsOfAClosedAccountAlone() {
+        final Settings settings = new Settings();
+        settings.set(KeyedSetting.MAX_LIVE_ORDERS, 1, 5);
+        settings.set(KeyedSetting.MAX_LIVE_ORDERS, 2, 7);
+        final int limit = settings.accountLimit();
+
+        settings.clear(1);
+        settings.clear(limit);
+
+        assertThat(settings.own(KeyedSetting.MAX_LIVE_ORDERS, 1)).isZero();
+        assertThat(settings.own(KeyedSetting.MAX_LIVE_ORDERS, 2)).isEqualTo(7);
+        assertThat(settings.accountLimit()).isEqualTo(limit);
+    }
 }

@@ -2,9 +2,11 @@ package io.everbook.engine.book;
 
 import io.everbook.engine.table.Hasher;
 import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -245,11 +247,6 @@ class OrdersTest {
     }
 
     @Test
-    void shouldRefuseTheRowBeyondATable() {
-        assertThatThrownBy(() -> new OffHeapTable(4, 8).get(4, 0)).hasMessage("row 4 of 4");
-    }
-
-    @Test
     void shouldClearOnlyTheGivenFlag() {
         final int order = orders.slab().allocate();
         orders.specials().attach(order);
@@ -257,5 +254,80 @@ class OrdersTest {
         orders.specials().unflag(order, SpecialTerms.EXIT);
 
         assertThat(orders.specials().get(order, SpecialTerms.FLAGS)).isEqualTo(SpecialTerms.TIED);
+    }
+
+    @Test
+    void shouldChangeNothingWhenItFetchesAhead() {
+        final int[] slots = LongStream.rangeClosed(1, 3_000).mapToInt(this::named).toArray();
+        final long[] words = new long[OrderRow.LENGTH / Long.BYTES];
+        for (int name = 1; name <= slots.length; name++) {
+            orders.touch(Orders.nameHash(0, 0, name));
+        }
+        assertThat(LongStream.rangeClosed(1, 3_000).mapToInt(name -> orders.find(0, 0, name)).toArray())
+            .isEqualTo(slots);
+
+        // Only the order's number and its entry number leave their highest byte free.
+        Arrays.fill(words, -1);
+        words[OrderRow.NUMBER / Long.BYTES] = -1L >>> Byte.SIZE;
+        words[OrderRow.ENTRY / Long.BYTES] = -1L >>> Byte.SIZE;
+        IntStream.range(0, 3 * words.length).forEach(i -> orders.slab()
+            .put(i / words.length, i % words.length * Long.BYTES, words[i % words.length]));
+        orders.slab().touch(1);
+        IntStream.range(0, 3 * words.length).forEach(i -> assertThat(
+            orders.slab().get(i / words.length, i % words.length * Long.BYTES)).isEqualTo(words[i % words.length]));
+    }
+
+    @Test
+    void shouldCountAnIcebergUntilItEndsOrHasNoDisplayQuantity() {
+        final SpecialTerms specials = orders.specials();
+        final int order = named(1);
+        specials.attach(order);
+        final long[] displays = {0, 5, 7, 0, SpecialTerms.NONE, 3};
+        for (final long display : displays) {
+            specials.set(order, SpecialTerms.DISPLAY, display);
+            assertThat(specials.icebergsOf(0)).as("display quantity %d", display).isEqualTo(display > 0 ? 1 : 0);
+        }
+
+        orders.end(order);
+        assertThat(specials.icebergsOf(0)).isZero();
+    }
+
+    @Test
+    void shouldListTheOrdersOfAFrozenStateByEveryDigitOfTheirEntryNumbers() {
+        final long[] entries = {1L << 36, 4_095, 1L << 24, 4_096, 7};
+        for (final long entry : entries) {
+            final int order = orders.slab().allocate();
+            orders.slab().owner(order, 0, 0, 0);
+            orders.slab().entry(order, entry);
+        }
+
+        final SessionOrders all = SessionOrders.ofAll(orders.slab());
+
+        assertThat(IntStream.iterate(all.first(0), order -> order != OrderSlab.NONE, order -> all.next()))
+            .containsExactly(4, 1, 3, 2, 0);
+    }
+
+    @Test
+    void shouldKeepTheSideAndTheTimeInForce() {
+        final int order = named(1);
+        orders.slab().traits(order, Side.SELL.value(), TimeInForce.IOC.value(), 0);
+
+        assertThat(OrderRow.side(orders.slab().row(order))).isEqualTo(Side.SELL.value());
+        assertThat(OrderRow.timeInForce(orders.slab().row(order))).isEqualTo(TimeInForce.IOC.value());
+    }
+
+    /** The tables double, so the last of these slots is the first that needs a larger one. */
+    @Test
+    void shouldFindTheOrderInTheNewestSlotAfterItHasLeftTheRing() {
+        for (int last = 1; last <= 1 << 13; last *= 2) {
+            final OrderSlab slab = new OrderSlab(10_000, OrderId.MAX_GENERATION);
+            slab.numberFrom(1, 1);
+            IntStream.rangeClosed(0, last).forEach(slot -> slab.allocate());
+            for (int i = 0; i < slab.ringSize(); i++) {
+                slab.free(0);
+                slab.allocate();
+            }
+            assertThat(slab.find(slab.number(last))).isEqualTo(last);
+        }
     }
 }

@@ -3,6 +3,9 @@ package io.everbook.engine.book;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +18,27 @@ class StopsTest {
     private final List<Integer> elected = new ArrayList<>();
 
     private int sell(final OrderType type, final long stopPrice, final int basisPoints) {
+        final int order = parked(Side.SELL, type, stopPrice, basisPoints);
+        stops.add(order);
+        return order;
+    }
+
+    private int waiting(final Side side, final long entry) {
+        final int order = parked(side, OrderType.TRAILING_STOP, SpecialTerms.NONE, 100);
+        orders.specials().set(order, SpecialTerms.ENTRY, entry);
+        orders.specials().set(order, SpecialTerms.EXTREME, 1_000);
+        orders.specials().flag(order, SpecialTerms.WAITS);
+        stops.add(order);
+        return order;
+    }
+
+    private int parked(final Side side, final OrderType type, final long stopPrice, final int basisPoints) {
         final int order = orders.slab().allocate();
-        orders.slab().traits(order, Side.SELL.value(), 0, 0);
+        orders.slab().traits(order, side.value(), 0, 0);
         orders.specials().attach(order);
         orders.specials().set(order, SpecialTerms.TYPE, type.value());
         orders.specials().set(order, SpecialTerms.STOP_PRICE, stopPrice);
         orders.specials().set(order, SpecialTerms.TRAILING, basisPoints);
-        stops.add(order);
         return order;
     }
 
@@ -105,5 +122,34 @@ class StopsTest {
         stops.startTrail(-5);
 
         assertThat(take(1_000)).isEqualTo(negative);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SELL, 990, true", "SELL, 991, false", "BUY, 1010, true", "BUY, 1009, false"})
+    void shouldEndTheWaitOfATrailingStopByItsDistance(final Side side, final long price, final boolean fires) {
+        final int order = waiting(side, 1);
+
+        assertThat(stops.endWait(order, price)).isEqualTo(fires);
+        assertThat(stops.isEmpty()).isEqualTo(fires);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BUY", "SELL"})
+    void shouldGiveTheOldestWaitingStopOfEitherSideItsTurn(final Side side) {
+        final int oldest = waiting(side, 1);
+        assertThat(stops.oldestWaiting(true, true)).isEqualTo(oldest);
+
+        waiting(side == Side.BUY ? Side.SELL : Side.BUY, 2);
+        assertThat(stops.oldestWaiting(true, true)).isEqualTo(oldest);
+    }
+
+    @Test
+    void shouldRetryWaitingStopsAtANewMarkButNotAtANewIndex() {
+        assertThat(stops.dependOn(SpecialTerms.ON_MARK)).isFalse();
+
+        waiting(Side.SELL, 1);
+
+        assertThat(stops.dependOn(SpecialTerms.ON_MARK)).isTrue();
+        assertThat(stops.dependOn(SpecialTerms.ON_INDEX)).isFalse();
     }
 }
