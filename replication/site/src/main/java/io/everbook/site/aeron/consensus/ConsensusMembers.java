@@ -228,7 +228,7 @@ public final class ConsensusMembers {
     }
 
     /** Keeps a copy of the leader's log from timing out before the given time, unless that leader falls silent. */
-    void awaitCopy(final long untilNs) {
+    void extendCopyTimeout(final long untilNs) {
         final Object election = all.length == 0 ? null : election();
         final Object copy = election == null ? null : AeronField.ELECTION_COPY.get(election);
         if (copy != null) {

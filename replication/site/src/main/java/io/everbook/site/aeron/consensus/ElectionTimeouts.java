@@ -35,7 +35,7 @@ final class ElectionTimeouts {
     private static final long LEADERS_FIRST_COMMIT_NS = TimeUnit.SECONDS.toNanos(5);
     /** Just above the time that a new leader allows itself, because a follower that waits withholds its vote. */
     private static final long FOLLOWERS_FIRST_COMMIT_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
-    /** Below the archive's connect timeout of 5 s, which it reports as an error. */
+    /** Below the 5 s after which an archive gives up a connection itself. */
     private static final long COPY_START_NS = TimeUnit.SECONDS.toNanos(4);
     private static final int STARTING = 10;
     /** The start-up period, during which the timeouts do not adapt either. */
@@ -129,7 +129,7 @@ final class ElectionTimeouts {
         if (state != ElectionState.FOLLOWER_LOG_REPLICATION.code()) {
             beforeCopyNs = nowNs;
         } else if (!isLeaderLost) {
-            members.awaitCopy(beforeCopyNs + COPY_START_NS);
+            members.extendCopyTimeout(beforeCopyNs + COPY_START_NS);
         }
     }
 
