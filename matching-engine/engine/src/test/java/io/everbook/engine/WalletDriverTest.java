@@ -76,6 +76,14 @@ class WalletDriverTest {
     }
 
     @Test
+    void shouldLetAnotherThreadTakeOverBetweenPolls() {
+        rig.deposit(QUOTE, 5);
+        CompletableFuture.runAsync(rig::run, Suite.NEW_THREAD).join();
+
+        assertSettlesAt("1005/0");
+    }
+
+    @Test
     void shouldRefuseAConcurrentPollAndStopAfterAnError() {
         rig.onListing = () -> {
             assertThatThrownBy(CompletableFuture.runAsync(() -> rig.driver.poll(rig, 0), Suite.NEW_THREAD)::join)

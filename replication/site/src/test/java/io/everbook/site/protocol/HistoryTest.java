@@ -5,6 +5,7 @@ import io.everbook.client.history.Lineage;
 import io.everbook.site.SiteDurability;
 import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.Origin;
 import io.everbook.site.state.DirectoryDisk;
 import io.everbook.site.state.SiteDirectory;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +78,16 @@ class HistoryTest {
 
         assertThat(History.read(disk, "dir")).isEqualTo(PROMOTED);
         assertThat(Generation.read(root)).isEqualTo(PROMOTED.generation());
+    }
+
+    @Test
+    void shouldStoreTheOriginThatARestoreGivesItAndPassItOn() {
+        final Origin embedded = new Origin(7, true);
+        MOVED.with(embedded).extend(planned(64, 60), 0, List.of()).write(disk);
+
+        final History read = History.read(disk, "dir");
+        assertThat(read.generation().origin()).isEqualTo(embedded);
+        assertThat(read.isMoveFrom(MOVED)).isTrue();
     }
 
     @Test

@@ -84,6 +84,8 @@ final class ScriptedSite implements Ports.Observer {
     long deleted;
     /** How many of the engine's records the journal does not show yet. */
     long unjournaled;
+    /** Whether an embedded exchange wrote the journal, whose records then have no position in a log. */
+    boolean wasEmbedded;
     long synced;
     FeedRefusal refusal = FeedRefusal.NONE;
     PromotionBlocker obstacle = PromotionBlocker.NONE;
@@ -314,7 +316,11 @@ final class ScriptedSite implements Ports.Observer {
 
     /** Appends the first record of the site's generation. */
     ScriptedSite appendStart() {
-        return apply(0, (shared == null ? stored : shared.history()).generation().command(1));
+        return appendStart(shared == null ? stored : shared.history());
+    }
+
+    ScriptedSite appendStart(final History history) {
+        return apply(0, history.generation().command(1));
     }
 
     ScriptedSite appendHolder(final int id) {
@@ -462,7 +468,7 @@ final class ScriptedSite implements Ports.Observer {
         public JournalEnd end() {
             final long last = sequence() - unjournaled;
             return new JournalEnd(Epoch.generation(engine.epoch()), last, ScriptedSite.checksum(last),
-                new LogPosition(0, last * RECORD_LENGTH));
+                at(wasEmbedded ? 0 : last * RECORD_LENGTH));
         }
 
         @Override

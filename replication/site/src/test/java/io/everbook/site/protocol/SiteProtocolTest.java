@@ -197,6 +197,22 @@ class SiteProtocolTest {
         assertThat(site.step().state()).isEqualTo(State.STANDBY);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotReplayACopiedJournalBeforeItKnowsTheOriginOfItsExchange(final boolean endsInTheEmbeddedExchange) {
+        final History converted = moved(FIRST, 0, 0b111, RECORDS);
+        site = ScriptedSite.empty(STANDBY).append(RECORDS);
+        site.wasEmbedded = endsInTheEmbeddedExchange;
+        if (!endsInTheEmbeddedExchange) {
+            site.appendStart(converted);
+        }
+        assertThat(site.start().step().state()).isEqualTo(State.STARTING);
+        assertThat(site.waitingFor).isEqualTo("a site of the exchange from which this standby's journal was copied");
+
+        site.peer(1).in(converted);
+        assertThat(site.step().state()).isEqualTo(State.STANDBY);
+    }
+
     @Test
     void shouldWriteBothFilesOfALaterGenerationWhenItStarts() {
         site.files.put("generation", moved(FIRST, 1, 0b111, RECORDS).generation().render());
