@@ -10,6 +10,7 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.StreamCounter;
 import io.aeron.security.CredentialsSupplier;
 import io.everbook.testing.Suite;
+import io.everbook.testing.Timing;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,6 +21,7 @@ import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -49,18 +51,22 @@ class ManyClientsTest {
             final List<AeronCluster> clients = connect(sites, aeron);
             final int leader = sites.awaitLeader();
             final long term = clients.get(0).leadershipTermId();
-            final List<AeronCluster> waiting = clients.subList(CLIENTS - WAITING, CLIENTS);
+            // The followers also open a channel to the newest connection, which is among the last that were requested.
+            final List<AeronCluster> waiting = clients.subList(CLIENTS - WAITING, CLIENTS - AT_ONCE);
             final AeronCluster active = waiting.get(WAITING / 2);
             trade(sites, active);
+            final Timing timing = Timing.start();
             sites.process(leader).kill();
 
             awaitNewLeader(sites, leader, clients);
             assertThat(inOrderOfChannels(sites.aeronDirectory(TestCluster.NAMES.get(active.leaderMemberId())), waiting))
                 .as("the one that trades is connected to its new leader first").startsWith(endpoint(active));
             assertThat(clients).extracting(AeronCluster::leadershipTermId).containsOnly(term + 1);
-            assertThat(IntStream.range(0, TestCluster.NAMES.size()).filter(site -> site != leader)
-                .mapToObj(site -> sites.process(site).err().lines().filter(line -> line.contains(LOST)).count()))
-                .as("how often each site took its leader for lost").containsExactly(1L, 1L);
+            final List<Long> losses = IntStream.range(0, TestCluster.NAMES.size()).filter(site -> site != leader)
+                .mapToObj(site -> sites.process(site).err().lines().filter(line -> line.contains(LOST)).count())
+                .toList();
+            assertThat(losses).as("how often each site took its leader for lost").doesNotContain(0L);
+            timing.atMost("heartbeat timeouts at one site during a failover", Collections.max(losses), 1);
             clients.forEach(CloseHelper::quietClose);
             sites.succeeded();
         }
