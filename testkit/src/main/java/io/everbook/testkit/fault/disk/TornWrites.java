@@ -24,13 +24,14 @@ final class TornWrites {
     private final ByteBuffer after = ByteBuffer.allocateDirect(CHUNK);
     private final ByteBuffer left = ByteBuffer.allocateDirect(CHUNK);
     private int written;
+    private boolean hasDifferences;
 
     TornWrites(final long seed) {
         random = new SplittableRandom(seed);
     }
 
     /**
-     * Writes a random half of the pages that differ.
+     * Writes a random half of the pages that differ, and at least one of them.
      *
      * @param complete directory of the files as they would be if everything had been written.
      * @param cut      directory of the files as the power cut left them; changed.
@@ -38,12 +39,14 @@ final class TornWrites {
      * @throws IOException if a file cannot be read or written.
      */
     int mix(final Path complete, final Path cut) throws IOException {
-        for (final Path file : files(cut)) {
-            final Path source = complete.resolve(cut.relativize(file).toString());
-            if (Files.isRegularFile(source)) {
-                mixFile(source, file);
+        do {
+            for (final Path file : files(cut)) {
+                final Path source = complete.resolve(cut.relativize(file).toString());
+                if (Files.isRegularFile(source)) {
+                    mixFile(source, file);
+                }
             }
-        }
+        } while (written == 0 && hasDifferences);
         return written;
     }
 
@@ -71,7 +74,9 @@ final class TornWrites {
         for (int page = 0; page < after.limit(); page += PAGE) {
             final int length = Math.min(PAGE, after.limit() - page);
             final ByteBuffer wanted = after.slice(page, length);
-            if (differs(wanted, page) && random.nextBoolean()) {
+            final boolean differs = differs(wanted, page);
+            hasDifferences |= differs;
+            if (differs && random.nextBoolean()) {
                 to.write(wanted, at + page);
                 written++;
             }

@@ -134,7 +134,7 @@ public final class CrashVerification {
     private Map<String, Object> unforcedCuts(final long seed, final int cuts, final Workspace workspace) {
         final Map<String, Object> figures = new PowerCutCheck(
             seed, ChildCommand::unforced, workspace.shm(), workspace.home("disks"), new CrashTally())
-            .run(cuts, Durability.DISK, "unforced");
+            .asControl().run(cuts, Durability.DISK, "unforced");
         faults.merge("POWER_CUT", cuts, Integer::sum);
         report("with fsync disabled", figures);
         return figures;

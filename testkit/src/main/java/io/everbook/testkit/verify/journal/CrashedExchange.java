@@ -32,7 +32,8 @@ import java.util.function.Function;
  * </pre>
  */
 public final class CrashedExchange implements StopPoints {
-    private static final int SNAPSHOT_INTERVAL = 2_000;
+    static final int SNAPSHOT_INTERVAL = 2_000;
+
     private static final int GROUP = 512;
     private static final long GROUP_DELAY_NS = 10_000_000;
     private static final int BLOCK_SIZE = 1 << 20;

@@ -34,6 +34,7 @@ final class PowerCutCheck {
     private final long startNs = System.nanoTime();
     private long torn;
     private String refusal;
+    private boolean isControl;
 
     PowerCutCheck(
         final long seed, final Function<ChildSettings, List<String>> command, final Path images, final Path directory,
@@ -44,6 +45,15 @@ final class PowerCutCheck {
         this.directory = directory;
         this.tally = tally;
         random = new SplittableRandom(seed);
+    }
+
+    /**
+     * Makes each cut lose the records that the writer has not synced. The cut follows no write-back, tears no write,
+     * and precedes the first snapshot, whose thread syncs the journal too.
+     */
+    PowerCutCheck asControl() {
+        isControl = true;
+        return this;
     }
 
     /**
@@ -62,7 +72,7 @@ final class PowerCutCheck {
             while (done < cuts && refusal == null) {
                 final String when = name + ", after " + done + " cuts";
                 if (isCut(disk, restarts, settings.later(startNs).afterReboot(done + 1), plan(done), when)) {
-                    restore(disk, done % 2 == 0);
+                    restore(disk, !isControl && done % 2 == 0);
                 }
                 progress.at(++done);
             }
@@ -76,8 +86,11 @@ final class PowerCutCheck {
         }
     }
 
-    /** The first cut occurs after many acknowledgements without any write-back other than the exchange's own. */
+    /** The first cut occurs after many acknowledgements. */
     private Plan plan(final int done) {
+        if (isControl) {
+            return new Plan(StopPoint.AFTER_APPEND, CrashedExchange.SNAPSHOT_INTERVAL / 2, AT_MOST);
+        }
         if (done == 0) {
             return new Plan(null, 0, WANTED);
         }
@@ -94,7 +107,8 @@ final class PowerCutCheck {
         final String when) {
         final ChildSettings armed =
             plan.point() == null ? settings : settings.stoppingAt(plan.point(), plan.passes());
-        final WriterRestarts.Ear flush = WriterRestarts.after(random.nextInt(WANTED / 2), disk::flush);
+        final WriterRestarts.Ear flush =
+            WriterRestarts.after(isControl ? Long.MAX_VALUE : random.nextInt(WANTED / 2), disk::flush);
         final boolean isCut = restarts.live(command.apply(armed), when, flush, plan.wanted(), child -> {
             child.freeze();
             disk.cutPower();

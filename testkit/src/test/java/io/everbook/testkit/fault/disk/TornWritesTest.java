@@ -32,6 +32,17 @@ class TornWritesTest {
     }
 
     @Test
+    void shouldWriteTheOnlyPageThatDiffersWithEverySeed() throws IOException {
+        final Path complete = Files.createDirectory(directory.resolve("complete"));
+        final Path cut = Files.createDirectory(directory.resolve("cut"));
+        Files.writeString(complete.resolve("file"), "u");
+        for (long seed = 0; seed < 10; seed++) {
+            Files.writeString(cut.resolve("file"), "f");
+            assertThat(new TornWrites(seed).mix(complete, cut)).as("seed %d", seed).isOne();
+        }
+    }
+
+    @Test
     void shouldLeaveOutFilesThatThePowerCutLeftOutAndKeepThoseThatWereRemoved() throws IOException {
         final Path complete = Files.createDirectory(directory.resolve("complete"));
         final Path cut = Files.createDirectory(directory.resolve("cut"));
